@@ -7,6 +7,7 @@ import dev.ironwright.protocols.model.Exact;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
@@ -21,6 +22,8 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -64,8 +67,15 @@ public final class ExactArithmetic {
     private ExactArithmetic() {}
 
     /// The class with exact arithmetic; the same bytes when it has none.
-    static byte[] in(byte[] classFile) {
-        var file = ClassFile.of();
+    ///
+    /// @param classes provides the class files of the types that the code uses; stack maps need
+    ///     their common superclasses
+    static byte[] in(byte[] classFile, ClassLoader classes) {
+        var hierarchy =
+                ClassHierarchyResolver.ofResourceParsing(classes)
+                        .orElse(ClassHierarchyResolver.defaultResolver())
+                        .cached();
+        var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
         var type = file.parse(classFile);
         return type.methods().stream().anyMatch(ExactArithmetic::calculates)
                 ? file.transformClass(type, transform())
@@ -77,22 +87,25 @@ public final class ExactArithmetic {
     /// a checkpoint knows a claim by it.
     public static void main(String[] folders) throws IOException {
         for (var folder : folders) {
-            try (var files = Files.walk(Path.of(folder))) {
+            var root = new URL[] {Path.of(folder).toUri().toURL()};
+            try (var classes = new URLClassLoader(root, ExactArithmetic.class.getClassLoader());
+                    var files = Files.walk(Path.of(folder))) {
                 for (var path : files.filter(it -> it.toString().endsWith(".class")).toList()) {
-                    replace(path);
+                    replace(path, classes);
                 }
             }
         }
     }
 
-    private static void replace(Path path) throws IOException {
+    private static void replace(Path path, ClassLoader classes) throws IOException {
         var name = path.getFileName().toString();
         var compiled = path.resolveSibling(name.replaceFirst("class$", "compiled"));
         var before = Files.readAllBytes(path);
-        if (Files.exists(compiled) && Arrays.equals(before, in(Files.readAllBytes(compiled)))) {
+        if (Files.exists(compiled)
+                && Arrays.equals(before, in(Files.readAllBytes(compiled), classes))) {
             return;
         }
-        var after = in(before);
+        var after = in(before, classes);
         if (Arrays.equals(before, after)) {
             Files.deleteIfExists(compiled);
         } else {

@@ -76,7 +76,7 @@ final class ExtendedClassLoader extends URLClassLoader {
             return null;
         }
         try (var file = getParent().getResourceAsStream(file(name))) {
-            return file == null ? null : ExactArithmetic.in(file.readAllBytes());
+            return file == null ? null : ExactArithmetic.in(file.readAllBytes(), this);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -65,7 +65,7 @@ final class ModelClassLoader extends ClassLoader {
         if (loaded != null || code == null) {
             return loaded;
         }
-        var defined = isModel.test(name) ? ExactArithmetic.in(code) : code;
+        var defined = isModel.test(name) ? ExactArithmetic.in(code, this) : code;
         return defineClass(name, defined, 0, defined.length);
     }
 }

@@ -65,7 +65,7 @@ public final class StateExpression {
             var constructor =
                     MethodHandles.privateLookupIn(protocol, inModuleOf(protocol))
                             .defineHiddenClass(
-                                    ExactArithmetic.in(classFile),
+                                    ExactArithmetic.in(classFile, protocol.getClassLoader()),
                                     true,
                                     MethodHandles.Lookup.ClassOption.NESTMATE)
                             .lookupClass()

@@ -136,6 +136,18 @@ class ExactArithmeticTest {
         assertResults(expected);
     }
 
+    @Test
+    void branchesMayYieldDifferentClassesOfTheModel() throws Exception {
+        assertResults(
+                Map.of(
+                        "record Yes(int n) {} record No() {} return yes ? new Yes(two + 1) : new"
+                            + " No();",
+                        "Yes[n=3]",
+                        "class A { int n = 1; } class B extends A {} class C extends A {}"
+                                + " A a = yes ? new B() : new C(); return a.n + two;",
+                        "3"));
+    }
+
     /// Counts, so that there is something to make exact.
     @SuppressWarnings("UnusedMethod") // Only its code is read.
     private record Counting(int count) {
@@ -163,7 +175,8 @@ class ExactArithmeticTest {
             ExactArithmetic.main(new String[] {folder.toString()});
             assertArrayEquals(compiled(Counting.class), Files.readAllBytes(before));
             assertArrayEquals(
-                    ExactArithmetic.in(compiled(Counting.class)), Files.readAllBytes(type));
+                    ExactArithmetic.in(compiled(Counting.class), getClass().getClassLoader()),
+                    Files.readAllBytes(type));
         }
         Files.write(type, compiled(Standing.class));
         ExactArithmetic.main(new String[] {folder.toString()});
