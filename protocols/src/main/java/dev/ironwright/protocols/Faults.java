@@ -2,6 +2,8 @@ package dev.ironwright.protocols;
 
 import com.google.common.collect.Sets;
 
+import dev.ironwright.protocols.internal.RepeatedSettings;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -92,11 +94,13 @@ public record Faults(
 
     /// So many packets may be lost. Where the network loses or keeps everything this says nothing.
     public Faults drops(int most) {
+        RepeatedSettings.replaces(most < drops, "drops");
         return new Faults(crashes, most, duplicates, partitions, clocks, kinds);
     }
 
     /// So many packets may be doubled. Where the network keeps everything this says nothing.
     public Faults duplicates(int most) {
+        RepeatedSettings.replaces(most < duplicates, "duplicates");
         return new Faults(crashes, drops, most, partitions, clocks, kinds);
     }
 
@@ -107,11 +111,59 @@ public record Faults(
     }
 
     /// So often there may be a partition of one of these kinds, whoever is in it.
+    ///
+    /// A second call with other kinds adds them, and all kinds share the larger budget.
     public Faults partitions(int most, Partition first, Partition... more) {
-        return new Faults(crashes, drops, duplicates, most, clocks, EnumSet.of(first, more));
+        return partitions(most, EnumSet.of(first, more));
+    }
+
+    private Faults partitions(int most, Set<Partition> added) {
+        notNegative("partitions", most);
+        if (partitions == 0 || added.containsAll(kinds)) {
+            RepeatedSettings.replaces(most < partitions, "partitions");
+            return new Faults(crashes, drops, duplicates, most, clocks, added);
+        }
+        int budget = Math.max(most, partitions);
+        var all = most == 0 ? kinds : Sets.union(kinds, added);
+        RepeatedSettings.report(
+                true,
+                "partitions",
+                "is combined with the first: %s share a budget of %s. List all kinds in one call"
+                        .formatted(all, budget));
+        return new Faults(crashes, drops, duplicates, budget, clocks, all);
+    }
+
+    /// Returns the faults of `later`, and those of this for which `later` has no budget.
+    Faults and(Faults later) {
+        var allCrashes = new ArrayList<Crashes<?>>(later.crashes);
+        for (var earlier : crashes) {
+            if (earlier.most > 0 && !later.crashes.contains(earlier)) {
+                boolean replaced =
+                        later.crashes.stream()
+                                .anyMatch(it -> it.state == earlier.state && it.most > 0);
+                RepeatedSettings.replaces(replaced, "crashes");
+                if (!replaced) {
+                    allCrashes.removeIf(it -> it.state == earlier.state && it.most == 0);
+                    allCrashes.add(earlier);
+                }
+            }
+        }
+        var all = new Faults(allCrashes, drops, duplicates, partitions, later.clocks, kinds);
+        all = later.drops > 0 ? all.drops(later.drops) : all;
+        all = later.duplicates > 0 ? all.duplicates(later.duplicates) : all;
+        if (later.partitions > 0 || partitions == 0) {
+            all = all.partitions(later.partitions, later.kinds);
+        }
+        RepeatedSettings.report(
+                happen() && !all.equals(later),
+                "faults",
+                "is combined with the first. Declare all faults in one call, or call"
+                        + " .withoutFaults() first to replace them");
+        return later.clocks.isEmpty() && clocks.isPresent() ? all.clocks(clocks.get()) : all;
     }
 
     Faults clocks(Clocks all) {
+        RepeatedSettings.replaces(clocks.isPresent() && !clocks.get().equals(all), "clocks");
         return new Faults(crashes, drops, duplicates, partitions, Optional.of(all), kinds);
     }
 

@@ -1,12 +1,13 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.RepeatedSettings;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,7 +73,7 @@ public record Setup(
             this(one, other, holds, Optional.empty());
         }
 
-        private boolean holdsFor(List<?> starts) {
+        boolean holdsFor(List<?> starts) {
             return IntStream.range(0, starts.size())
                     .filter(i -> one.isInstance(starts.get(i)))
                     .allMatch(i ->
@@ -92,7 +93,7 @@ public record Setup(
             Class<H> role, BiPredicate<At<H>, At<H>> holds, Optional<StackTraceElement> written)
             implements Assumption {
 
-        private boolean holdsFor(List<HostId> hosts, List<?> starts) {
+        boolean holdsFor(List<HostId> hosts, List<?> starts) {
             var all = new ArrayList<At<H>>();
             for (int i = 0; i < hosts.size(); i++) {
                 if (hosts.get(i).role().equals(Role.nameOf(role))) {
@@ -164,11 +165,13 @@ public record Setup(
 
     /// Packets travel over this network.
     public Setup over(Network kind) {
+        RepeatedSettings.replaces(network != kind && network != new Setup().network, "over");
         return new Setup(roles, kind, shared, ghost, agreements, assumptions);
     }
 
     /// There are shared variables, which start with one of these values.
     public Setup shared(Object first, Object... others) {
+        RepeatedSettings.replaces(!shared.isEmpty(), "shared");
         var all = new ArrayList<>();
         all.add(first);
         all.addAll(List.of(others));
@@ -177,6 +180,7 @@ public record Setup(
 
     /// There are ghost variables, which only claims read.
     public Setup ghost(Ghost<?> start) {
+        RepeatedSettings.replaces(ghost.isPresent(), "ghost");
         return new Setup(roles, network, shared, Optional.of(start), agreements, assumptions);
     }
 
@@ -291,10 +295,17 @@ public record Setup(
         return assumed(Fairness.class);
     }
 
-    /// This may go wrong.
+    /// Adds these faults to those of earlier calls. A positive budget replaces an earlier one.
     public Setup faults(Faults possible) {
-        var clocks = faults().clocks().filter(_ -> possible.clocks().isEmpty());
-        var all = clocks.map(possible::clocks).orElse(possible);
+        return replacing(faults().and(possible));
+    }
+
+    /// Removes the faults of earlier calls, for a model that adapts another. Clocks remain.
+    public Setup withoutFaults() {
+        return replacing(faults().clocks().map(new Faults()::clocks).orElseGet(Faults::new));
+    }
+
+    private Setup replacing(Faults all) {
         var others = assumptions.stream().filter(each -> !(each instanceof Faults)).toList();
         return new Setup(roles, network, shared, ghost, agreements, others).assuming(List.of(all));
     }
@@ -306,19 +317,21 @@ public record Setup(
 
     /// Each host has a clock that shows 0 to `last`, and no two are further apart than `skew`.
     public Setup clocks(int last, int skew) {
-        return faults(faults().clocks(new Faults.Clocks(last, skew)));
+        return replacing(faults().clocks(new Faults.Clocks(last, skew)));
     }
 
     /// The hosts of this role are programs outside, which ask with one of these messages and are
     /// answered by the other. Each has a whole number, which comes back with the answer, and a text.
     public Setup clients(
             Class<?> role, Class<? extends Message> request, Class<? extends Message> reply) {
+        RepeatedSettings.report(clients().isPresent(), "clients", "is ignored. Use .programs(…)");
         return assuming(List.of(new Clients(role, request, reply)));
     }
 
     /// The hosts of these roles are programs outside, which talk to the others as a conversation says:
     /// where [#clients(Class, Class, Class)] is too simple.
     public Setup programs(Class<? extends Conversation<?>> conversation, Class<?>... roles) {
+        RepeatedSettings.report(programs().isPresent(), "programs", "is ignored. Merge the calls");
         return assuming(List.of(new Programs(conversation, Set.of(roles))));
     }
 
@@ -358,41 +371,17 @@ public record Setup(
         return assumptions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /// All hosts, role by role.
-    private List<HostId> hosts() {
-        return roles.stream()
-                .flatMap(role ->
-                        IntStream.range(0, role.hosts()).mapToObj(i -> new HostId(role.name(), i)))
-                .toList();
-    }
-
     /// True when all hosts may start in these states together.
     ///
     /// @param starts a state for each host, then the shared variables, if there are any
     public boolean allows(List<?> starts) {
-        return wheres().allMatch(where -> where.holds.test(starts));
-    }
-
-    /// What a `where` says, and where it is written.
-    private record Where(Optional<StackTraceElement> written, Predicate<List<?>> holds) {}
-
-    private Stream<Where> wheres() {
-        return Stream.concat(
-                agreements.stream().map(each -> new Where(each.written, each::holdsFor)),
-                assumptions.stream()
-                        .filter(PairAgreement.class::isInstance)
-                        .<PairAgreement<?>>map(PairAgreement.class::cast)
-                        .map(each ->
-                                new Where(each.written, starts -> each.holdsFor(hosts(), starts))));
+        return new StartConditions(this).allow(starts);
     }
 
     /// Where the `where` is written that allows none of these starts; the first, when it takes several.
     ///
     /// @param starts of which [#allows] is false of each
     public Optional<StackTraceElement> excluding(List<? extends List<?>> starts) {
-        return wheres().filter(where -> starts.stream().noneMatch(where.holds))
-                .findFirst()
-                .or(() -> wheres().findFirst())
-                .flatMap(Where::written);
+        return new StartConditions(this).excluding(starts);
     }
 }

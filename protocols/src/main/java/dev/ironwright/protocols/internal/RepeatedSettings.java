@@ -1,0 +1,52 @@
+package dev.ironwright.protocols.internal;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Collects the calls in a model's `setup` that configure a setting for the second time.
+public final class RepeatedSettings {
+
+    private static final ScopedValue<Set<Repeat>> FOUND = ScopedValue.newInstance();
+
+    private static final Set<String> BUILDERS =
+            Set.of(
+                    RepeatedSettings.class.getName(),
+                    "dev.ironwright.protocols.Setup",
+                    "dev.ironwright.protocols.Faults");
+
+    /// A repeated call.
+    ///
+    /// @param message its location, effect and remedy, without a final full stop
+    public record Repeat(String method, String message) {}
+
+    private RepeatedSettings() {}
+
+    /// Runs `setup` and returns its repeated calls in order.
+    public static List<Repeat> in(Runnable setup) {
+        var found = new LinkedHashSet<Repeat>();
+        ScopedValue.where(FOUND, found).run(setup);
+        return List.copyOf(found);
+    }
+
+    /// Reports a call that replaces an earlier value, if `repeated` is true.
+    public static void replaces(boolean repeated, String method) {
+        report(repeated, method, "replaces the earlier value. Keep only one of the calls");
+    }
+
+    /// Reports a call and its effect, if `repeated` is true. Does nothing outside [#in].
+    public static void report(boolean repeated, String method, String effect) {
+        if (repeated && FOUND.isBound()) {
+            var message = "%sa second .%s(…) %s".formatted(location(), method, effect);
+            FOUND.get().add(new Repeat(method, message));
+        }
+    }
+
+    private static String location() {
+        return StackWalker.getInstance()
+                .walk(all -> all.filter(it -> !BUILDERS.contains(it.getClassName())).findFirst())
+                .filter(frame -> frame.getFileName() != null)
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
+                .orElse("");
+    }
+}
