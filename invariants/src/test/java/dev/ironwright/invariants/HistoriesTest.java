@@ -47,11 +47,21 @@ class HistoriesTest {
     }
 
     private static void agrees(String service, int executions, int times) {
+        agrees(service, executions, times, false);
+        agrees(service, executions, times, true);
+    }
+
+    private static void agrees(String service, int executions, int times, boolean abandons) {
         var histories = new Linearizability();
         int yes = 0;
         for (int seed = 0; seed < times; seed++) {
             var random = new Random(seed);
             var events = events(service, random, executions == 1 ? 5 : 4);
+            events.replaceAll(it ->
+                    abandons && it instanceof Event.Returned && random.nextInt(3) == 0
+                            ? new Event.Returned(
+                                    it.client(), it.call(), History.Abandoned.ABANDONED)
+                            : it);
             var history = History.of(3);
             for (var event : events) {
                 history = then(history, event);
@@ -174,6 +184,9 @@ class HistoriesTest {
             for (int i = begin + 1; i < events.size(); i++) {
                 if (events.get(i) instanceof Event.Returned(int other, var _, var result)
                         && other == client) {
+                    if (result instanceof History.Abandoned) {
+                        break;
+                    }
                     return new Interval(begin, i, call, Optional.of(result));
                 }
             }
@@ -230,6 +243,20 @@ class HistoriesTest {
             }
             return Place.LATER;
         }
+    }
+
+    @Test
+    void anAbandonedWriteMayTakeEffectLateButOnlyOnce() {
+        var read = new Register.Read();
+        var late =
+                History.of(1)
+                        .invoked(0, new Register.Write(1))
+                        .invoked(0, read)
+                        .returned(0, 0)
+                        .invoked(0, read)
+                        .returned(0, 1);
+        assertTrue(new Claimed(late, new Register(0), 1).holds());
+        assertFalse(new Claimed(late.invoked(0, read).returned(0, 0), new Register(0), 1).holds());
     }
 
     @Test

@@ -62,6 +62,10 @@ public final class Linearizability {
                     before.stream()
                             .map(way -> invoked(way, client))
                             .collect(ImmutableSet.toImmutableSet());
+            case Event.Returned(int client, var _, History.Abandoned _) ->
+                    before.stream()
+                            .map(way -> returned(way, client))
+                            .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, var result) ->
                     closed(key.before(), before).stream()
                             .filter(way -> way.gotten.get(client).contains(result))

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// wholly before which.
 ///
 /// Two runs have one history when no client could tell them apart. A ghost variable keeps it and
-/// marks where operations begin and end: [#invoked], [#returned].
+/// marks where operations begin and end: [#invoked], [#returned], [#abandoned].
 ///
 /// @param clients what each client has done, by its place
 public record History(List<Client> clients) {
@@ -21,9 +21,14 @@ public record History(List<Client> clients) {
         clients = List.copyOf(clients);
     }
 
+    /// The result recorded for an operation that its client stopped waiting for.
+    public enum Abandoned {
+        ABANDONED
+    }
+
     /// What one client has done.
     ///
-    /// @param done its operations that returned, in order
+    /// @param done its operations that returned or were abandoned, in order
     /// @param pending the one that has not returned yet
     public record Client(List<Operation> done, Optional<Operation> pending) {
 
@@ -49,6 +54,11 @@ public record History(List<Client> clients) {
         public Operation {
             before = List.copyOf(before);
         }
+
+        /// True if the client stopped waiting for the result.
+        public boolean isAbandoned() {
+            return result.isPresent() && result.get() instanceof Abandoned;
+        }
     }
 
     /// The history in which so many clients have done nothing.
@@ -56,11 +66,16 @@ public record History(List<Client> clients) {
         return new History(Collections.nCopies(clients, new Client(List.of(), Optional.empty())));
     }
 
-    /// The history when this client then calls; the same while it waits, for then it only asks again.
+    /// Returns the history after this client invokes an operation.
+    ///
+    /// While an operation is pending, an equal call is a retry and changes nothing. A different
+    /// call first [abandons][#abandoned] the pending operation.
     public History invoked(int client, Object call) {
         var at = clients.get(client);
         if (at.pending.isPresent()) {
-            return this;
+            return at.pending.get().call.equals(call)
+                    ? this
+                    : abandoned(client).invoked(client, call);
         }
         var before =
                 IntStream.range(0, clients.size())
@@ -84,6 +99,13 @@ public record History(List<Client> clients) {
                 new Client(
                         ImmutableList.<Operation>builder().addAll(at.done).add(done).build(),
                         Optional.empty()));
+    }
+
+    /// Returns the history after this client gives up on its pending operation, if it has one.
+    ///
+    /// The operation may take effect at any time after its invocation, or never.
+    public History abandoned(int client) {
+        return returned(client, Abandoned.ABANDONED);
     }
 
     /// What happened last, or could have: clients cannot tell. Empty in a history of nothing.
@@ -164,7 +186,7 @@ public record History(List<Client> clients) {
         /// An operation began.
         record Invoked(int client, Object call) implements Event {}
 
-        /// It ended.
+        /// An operation ended; the result is [Abandoned#ABANDONED] if its client gave up.
         record Returned(int client, Object call, Object result) implements Event {}
     }
 }

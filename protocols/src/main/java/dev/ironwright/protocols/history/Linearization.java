@@ -49,7 +49,17 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
                 history.clients().stream()
                         .map(client -> Collections.nCopies(client.all().size(), 0))
                         .toList(),
-                Collections.nCopies(history.clients().size(), 0));
+                history.clients().stream().map(client -> skipAbandoned(client, 0)).toList());
+    }
+
+    /// Returns the first index from `start` on whose operation was not abandoned. Abandoned
+    /// operations need no result and do not hold back later ones.
+    private static int skipAbandoned(History.Client client, int start) {
+        int index = start;
+        while (index < client.done().size() && client.done().get(index).isAbandoned()) {
+            index++;
+        }
+        return index;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -143,7 +153,8 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
             var answered = new ArrayList<>(place.answered);
             boolean answers = operation.result().equals(Optional.of(next.result));
             if (answers && next.index == answered.get(next.client)) {
-                answered.set(next.client, next.index + 1);
+                var client = history.clients().get(next.client);
+                answered.set(next.client, skipAbandoned(client, next.index + 1));
             }
             return new Place(
                     execute(place.state, next.call).state(),
