@@ -3,25 +3,32 @@ package dev.ironwright.protocols.loader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// What the compiled code of a class mentions.
 record ClassMentions(List<PoolEntry> constants) {
 
     static ClassMentions by(Class<?> type) {
+        var found = new ArrayList<PoolEntry>();
+        classFile(type).ifPresent(file -> file.constantPool().forEach(found::add));
+        return new ClassMentions(found);
+    }
+
+    /// Parses the class as it was compiled; empty if its loader does not provide the file.
+    static Optional<ClassModel> classFile(Class<?> type) {
         var file = nameOf(type) + ".class";
         try (var bytes = type.getClassLoader().getResourceAsStream(file)) {
-            var found = new ArrayList<PoolEntry>();
-            if (bytes != null) {
-                ClassFile.of().parse(bytes.readAllBytes()).constantPool().forEach(found::add);
-            }
-            return new ClassMentions(found);
+            return bytes == null
+                    ? Optional.empty()
+                    : Optional.of(ClassFile.of().parse(bytes.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -29,6 +29,13 @@ record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
         if (found.isEmpty()) {
             warnings.addAll(UnreceivedMessages.warnings(classes, sources));
         }
+        for (var code : IneffectiveCode.in(classes)) {
+            if (code.unsound()) {
+                found.add(code.mistake());
+            } else {
+                warnings.add(code.warning(sources));
+            }
+        }
         for (var file : sources.parsed()) {
             if (file.problem().isPresent()) {
                 warnings.add(file.problem().get());
