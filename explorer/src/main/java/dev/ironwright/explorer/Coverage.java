@@ -24,7 +24,15 @@ public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims)
     /// @param tuples distinct tuples for which the claim was evaluated; 0 means that it says nothing
     /// @param premises for a claim in parts that says "if this, then that": how often each premise
     ///     was true; 0 means that this part says nothing
-    public record ClaimCoverage(String claim, long tuples, Map<String, Long> premises) {
+    /// @param hiddenCopies true if equal packets were in flight that a `Packets` component of
+    ///     the claim lists once
+    public record ClaimCoverage(
+            String claim, long tuples, Map<String, Long> premises, boolean hiddenCopies) {
+
+        /// A claim from which no copy of a packet was hidden.
+        public ClaimCoverage(String claim, long tuples, Map<String, Long> premises) {
+            this(claim, tuples, premises, false);
+        }
 
         /// A claim without premises.
         public ClaimCoverage(String claim, long tuples) {

@@ -55,7 +55,7 @@ final class Explanation {
     private static Why.Answer guarded(Part part) {
         try {
             return answer(part);
-        } catch (RuntimeException _) {
+        } catch (RuntimeException | AssertionError _) {
             return Why.Answer.NOT_ASKED;
         }
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.cluster;
 
+import dev.ironwright.explorer.Coverage;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Records;
 
@@ -57,12 +58,19 @@ public final class ValueCoding {
         /// What is read in place of this.
         private Object readResolve() throws InvalidClassException {
             try {
-                return Records.constructor(type).newInstance(components);
+                return Records.constructor(type).newInstance(migrated());
             } catch (InvocationTargetException e) {
                 throw refused(Objects.requireNonNullElse(e.getCause(), e));
             } catch (ReflectiveOperationException | IllegalArgumentException e) {
                 throw refused(e);
             }
+        }
+
+        /// Levels saved by earlier releases lack `ClaimCoverage.hiddenCopies`.
+        private @Nullable Object[] migrated() {
+            return type == Coverage.ClaimCoverage.class && components.length == 3
+                    ? new @Nullable Object[] {components[0], components[1], components[2], false}
+                    : components;
         }
 
         private InvalidClassException refused(Throwable cause) {

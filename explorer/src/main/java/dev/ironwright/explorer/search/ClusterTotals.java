@@ -110,15 +110,19 @@ final class ClusterTotals implements SearchTotals {
         var claims = new ArrayList<Coverage.ClaimCoverage>();
         for (int claim = 0; claim < types.size(); claim++) {
             long tuples = 0;
+            boolean hiddenCopies = false;
             var premises = new TreeMap<String, Long>();
             for (var process : processes.values()) {
                 if (!process.coverage().claims().isEmpty()) {
                     var each = process.coverage().claims().get(claim);
                     tuples += each.tuples();
+                    hiddenCopies |= each.hiddenCopies();
                     each.premises().forEach((name, many) -> premises.merge(name, many, Long::sum));
                 }
             }
-            claims.add(new Coverage.ClaimCoverage(types.get(claim).name(), tuples, premises));
+            claims.add(
+                    new Coverage.ClaimCoverage(
+                            types.get(claim).name(), tuples, premises, hiddenCopies));
         }
         return claims;
     }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
 
+import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Records;
 
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,16 @@ class ValueCodingTest {
         public int hashCode() {
             return Objects.hash(1);
         }
+    }
+
+    @Test
+    void readsClaimCoverageOfEarlierReleases() throws Exception {
+        var written = Class.forName(ValueCoding.class.getName() + "$Written");
+        var old =
+                Records.construct(
+                        written, ClaimCoverage.class, new Object[] {"Safe", 7L, Map.of()});
+        assertEquals(
+                new ClaimCoverage("Safe", 7), coding.read(coding.write(old), ClaimCoverage.class));
     }
 
     @Test

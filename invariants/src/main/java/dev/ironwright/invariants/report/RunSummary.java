@@ -35,8 +35,13 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
     /// @param name what the model is called
     /// @param after the execution from which the run went on; empty from the initial states
     public static RunSummary of(String name, Optional<Trace> after, Report report) {
-        return after.map(execution -> onward(name, execution, report))
-                .orElseGet(() -> of(name, report));
+        var summary =
+                after.map(execution -> onward(name, execution, report))
+                        .orElseGet(() -> of(name, report));
+        var detail = new StringBuilder(summary.detail);
+        Warnings.pitfalls(report).forEach(it -> detail.append(" Warning: " + it.text() + "."));
+        return new RunSummary(
+                summary.mood, summary.headline, detail.toString().strip(), summary.evidence);
     }
 
     /// The same, with why a goal is not reached, and which claims were not come to.

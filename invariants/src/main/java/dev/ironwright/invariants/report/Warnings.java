@@ -9,28 +9,54 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Warnings about vacuous checks: actions that were never enabled, and claims that were never
-/// asked.
+/// Warnings about a check: vacuous actions and claims, repeated settings and hidden packets.
 public final class Warnings {
 
     private Warnings() {}
 
-    /// Something that is never so.
+    /// A reason to doubt that the check covered what the author intended.
     ///
     /// @param of the action or claim
     /// @param text a sentence without its full stop
     public record Warning(Kind kind, String of, String text) {}
 
-    /// In what way a model says nothing.
+    /// The cause of a warning.
     public enum Kind {
         NEVER_ENABLED,
         NEVER_ASKED,
         PREMISE_NEVER_TRUE,
-        NOT_REACHED
+        NOT_REACHED,
+        EQUAL_PACKETS,
+        REPEATED_SETTING
+    }
+
+    /// Returns all warnings about a check.
+    public static List<Warning> of(Report report) {
+        var warnings = new ArrayList<>(vacuity(report));
+        warnings.addAll(pitfalls(report));
+        return warnings;
+    }
+
+    /// Returns the warnings that apply to any verdict, since they can also explain a failure.
+    static List<Warning> pitfalls(Report report) {
+        var warnings = new ArrayList<Warning>();
+        for (var text : report.instance().repeatedSettings()) {
+            warnings.add(new Warning(Kind.REPEATED_SETTING, "setup", text));
+        }
+        for (var claim : report.coverage().claims()) {
+            if (claim.hiddenCopies()) {
+                var text =
+                        claim.claim()
+                                + " saw equal packets as one, because Packets<…> lists each once."
+                                + " Use PacketCopies<…> to count every copy";
+                warnings.add(new Warning(Kind.EQUAL_PACKETS, claim.claim(), text));
+            }
+        }
+        return warnings;
     }
 
     /// A search that was cut short by what it found says nothing of what it did not meet.
-    public static List<Warning> of(Report report) {
+    private static List<Warning> vacuity(Report report) {
         return switch (report.verdict()) {
             case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ -> all(report, List.of());
             case Verdict.Unreached(var goals) -> all(report, goals);

@@ -7,7 +7,7 @@ import java.util.Set;
 /// Collects the calls in a model's `setup` that configure a setting for the second time.
 public final class RepeatedSettings {
 
-    private static final ScopedValue<Set<Repeat>> FOUND = ScopedValue.newInstance();
+    private static final ScopedValue<Set<String>> FOUND = ScopedValue.newInstance();
 
     private static final Set<String> BUILDERS =
             Set.of(
@@ -15,16 +15,11 @@ public final class RepeatedSettings {
                     "dev.ironwright.protocols.Setup",
                     "dev.ironwright.protocols.Faults");
 
-    /// A repeated call.
-    ///
-    /// @param message its location, effect and remedy, without a final full stop
-    public record Repeat(String method, String message) {}
-
     private RepeatedSettings() {}
 
-    /// Runs `setup` and returns its repeated calls in order.
-    public static List<Repeat> in(Runnable setup) {
-        var found = new LinkedHashSet<Repeat>();
+    /// Runs `setup` and returns the location, effect and remedy of each repeated call.
+    public static List<String> in(Runnable setup) {
+        var found = new LinkedHashSet<String>();
         ScopedValue.where(FOUND, found).run(setup);
         return List.copyOf(found);
     }
@@ -38,7 +33,7 @@ public final class RepeatedSettings {
     public static void report(boolean repeated, String method, String effect) {
         if (repeated && FOUND.isBound()) {
             var message = "%sa second .%s(…) %s".formatted(location(), method, effect);
-            FOUND.get().add(new Repeat(method, message));
+            FOUND.get().add(message);
         }
     }
 

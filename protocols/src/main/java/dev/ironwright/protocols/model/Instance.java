@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.internal.RepeatedSettings;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
@@ -72,6 +73,8 @@ public record Instance(
             throw BoundsType.rejected(model.type(), e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " within " + bounds, e);
+        } catch (AssertionError e) {
+            throw failedAssertion(model, e);
         } catch (ReflectiveOperationException e) {
             throw Mistake.malformed(
                     model.type(),
@@ -80,6 +83,33 @@ public record Instance(
                     "Keep everything that varies in the bounds; it is a nested static or top"
                             + " class.");
         }
+    }
+
+    private static MistakeException failedAssertion(Model model, AssertionError thrown) {
+        var site =
+                Stream.of(thrown.getStackTrace())
+                        .findFirst()
+                        .map(at ->
+                                new Mistake.Site(
+                                        at.getClassName(),
+                                        at.getMethodName(),
+                                        at.getLineNumber(),
+                                        Optional.empty(),
+                                        Optional.empty()))
+                        .orElseGet(() -> Mistake.Site.of(model.type(), "setup"));
+        var detail = thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
+        return new MistakeException(
+                new Mistake(
+                        Mistake.Kind.BAD_BOUNDS,
+                        site,
+                        "an assertion failed in setup" + detail,
+                        "Choose bounds that satisfy it, or correct the assertion."),
+                thrown);
+    }
+
+    /// Returns a warning for each call in the protocol's `setup` that repeats a setting.
+    public List<String> repeatedSettings() {
+        return RepeatedSettings.in(() -> setup(model, bounds));
     }
 
     /// The same where clocks go on to this tick, however far the setup lets them.

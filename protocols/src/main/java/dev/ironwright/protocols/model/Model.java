@@ -13,6 +13,7 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.protocols.internal.ModelAssertions;
 
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -89,6 +90,7 @@ public record Model(
                             .formatted(type.getSimpleName()));
         }
         var nested = Stream.concat(parts(type), beside.stream()).toList();
+        nested.forEach(ModelAssertions::enable);
         var actions =
                 nested.stream()
                         .filter(each -> concrete(each, Action.class))

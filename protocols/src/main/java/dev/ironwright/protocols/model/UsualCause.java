@@ -11,6 +11,9 @@ public final class UsualCause {
             "A number outgrows its type: bound it by a guard or a Constraint, or use long. Where"
                     + " wrapping is meant, as in a hash, mask the result: (a * 31 + b) & 0xffff.";
 
+    private static final String ASSERTION =
+            "An assert statement of the model failed. Correct the protocol or the assertion.";
+
     private UsualCause() {}
 
     /// The cause of what was thrown.
@@ -20,6 +23,7 @@ public final class UsualCause {
         return switch (thrown) {
             case NotOneHostException notOne -> notOne.usualCause();
             case ArithmeticException _ when isOverflow(thrown) -> OVERFLOW;
+            case AssertionError _ -> ASSERTION;
             default -> otherwise;
         };
     }

@@ -80,7 +80,7 @@ record WatchedExpression(String expression, List<String> values, String problem)
             Object now;
             try {
                 now = value.apply(state);
-            } catch (RuntimeException | StackOverflowError thrown) {
+            } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
                 now = thrown.getClass(); // Two exceptions of a kind are no change.
                 texts.add("✕ " + thrown.getClass().getSimpleName() + message(thrown));
                 last = now;

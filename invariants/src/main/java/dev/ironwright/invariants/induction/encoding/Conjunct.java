@@ -206,7 +206,7 @@ public final class Conjunct {
         asked++;
         try {
             return ((Witnessed) claim).witness(List.of(candidate)).isPresent();
-        } catch (RuntimeException _) {
+        } catch (RuntimeException | AssertionError _) {
             return false;
         }
     }

@@ -307,7 +307,7 @@ public final class Moves {
         try {
             var after = before.after(new Ghost.HostStep(host, action, received, sent));
             return space.id(space.ghostSlot(), after);
-        } catch (RuntimeException _) {
+        } catch (RuntimeException | AssertionError _) {
             return -1;
         }
     }

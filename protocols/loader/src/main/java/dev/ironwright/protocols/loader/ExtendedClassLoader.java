@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.ModelAssertions;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
@@ -27,6 +28,7 @@ final class ExtendedClassLoader extends URLClassLoader {
     ExtendedClassLoader(Class<?> model, Path classes) throws IOException {
         super("extended model", new URL[] {classes.toUri().toURL()}, model.getClassLoader());
         home = model.getPackageName();
+        ModelAssertions.enable(this);
     }
 
     /// The same model of the classes that are loaded here.
