@@ -38,6 +38,9 @@ final class Style {
     private static final Pattern TEST_NAME =
             Pattern.compile("(Test.*|.*(Test|Tests|TestCase))\\.java");
 
+    /// Blank lines and comments do not count toward the length of a file.
+    private static final Pattern NOT_CODE = Pattern.compile("\\s*(//.*)?");
+
     private static final int LONGEST_FILE = 400;
     private static final int LONGEST_METHOD = 60;
     private static final int MOST_PARAMETERS = 6;
@@ -136,7 +139,7 @@ final class Style {
                 && !TEST_NAME.matcher(file.getFileName().toString()).matches()) {
             complain(file, 1, "tests that never run: name the class ...Test");
         }
-        var lines = source.lines().count();
+        var lines = source.lines().filter(NOT_CODE.asMatchPredicate().negate()).count();
         if (lines > LONGEST_FILE) {
             complain(file, 1, "%d lines, of %d at most".formatted(lines, LONGEST_FILE));
         }
