@@ -55,11 +55,25 @@ public record Plan(
     /// @param partialOrder whether partial-order reduction leaves out redundant orders of steps
     /// @param many how many states are many: from here on counts are not meant to be compared with
     ///     those of other tools
-    public record Reductions(Symmetry symmetry, PartialOrder partialOrder, long many) {
+    /// @param optimizations whether caches and shortcuts are used; `OFF` disables both reductions
+    public record Reductions(
+            Symmetry symmetry, PartialOrder partialOrder, long many, Optimizations optimizations) {
 
         /// Both once there are many states.
         public static final Reductions AUTO =
                 new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24);
+
+        public Reductions {
+            if (!optimizations.enabled()) {
+                symmetry = Symmetry.OFF;
+                partialOrder = PartialOrder.OFF;
+            }
+        }
+
+        /// Creates reductions with the default optimizations.
+        public Reductions(Symmetry symmetry, PartialOrder partialOrder, long many) {
+            this(symmetry, partialOrder, many, Optimizations.ON);
+        }
     }
 
     /// Whether partial-order reduction leaves out redundant orders of steps.
@@ -146,6 +160,10 @@ public record Plan(
         return reductions.partialOrder;
     }
 
+    public Optimizations optimizations() {
+        return reductions.optimizations;
+    }
+
     public long many() {
         return reductions.many;
     }
@@ -188,16 +206,21 @@ public record Plan(
     }
 
     public Plan withSymmetry(Symmetry wanted) {
-        return with(new Reductions(wanted, reductions.partialOrder, reductions.many));
+        return with(new Reductions(wanted, partialOrder(), many(), optimizations()));
     }
 
     public Plan withPartialOrder(PartialOrder wanted) {
-        return with(new Reductions(reductions.symmetry, wanted, reductions.many));
+        return with(new Reductions(symmetry(), wanted, many(), optimizations()));
     }
 
     /// The same where so many states are many.
     public Plan withMany(long states) {
-        return with(new Reductions(reductions.symmetry, reductions.partialOrder, states));
+        return with(new Reductions(symmetry(), partialOrder(), states, optimizations()));
+    }
+
+    /// Returns a plan that uses caches and shortcuts as specified.
+    public Plan withOptimizations(Optimizations mode) {
+        return with(new Reductions(symmetry(), partialOrder(), many(), mode));
     }
 
     public Plan withStorage(Storage other) {

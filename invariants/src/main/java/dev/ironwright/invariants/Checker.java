@@ -40,7 +40,7 @@ public final class Checker {
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var tables = Tables.after(instance, execution);
+        var tables = Tables.after(instance, execution, plan.optimizations());
         return Explorer.explore(tables, new Claims(tables), plan, control, listener);
     }
 

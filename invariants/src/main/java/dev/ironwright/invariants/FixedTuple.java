@@ -62,6 +62,9 @@ public final class FixedTuple {
 
     /// What it says of a state.
     public int answer(int[] state) {
+        if (!tables.optimizations().enabled()) {
+            return evaluate(state);
+        }
         int folded = 0;
         for (var place : places) {
             folded = fold(folded, place.view(state, state));
@@ -76,11 +79,17 @@ public final class FixedTuple {
             if (known != PairMap.ABSENT) {
                 return known;
             }
-            var claim = at(state);
-            boolean present = present(state);
-            int found = evaluator.answer(claim, "", () -> asked.answer(claim, present));
+            int found = evaluate(state);
             answers.put(folded, 0, found);
             return found;
+        }
+    }
+
+    private int evaluate(int[] state) {
+        synchronized (tables) {
+            var claim = at(state);
+            boolean present = present(state);
+            return evaluator.answer(claim, "", () -> asked.answer(claim, present));
         }
     }
 

@@ -133,7 +133,7 @@ final class SymmetryStrategy {
     private Report search(Plan attempt) {
         var left = plan.maxTime().minusNanos(System.nanoTime() - began);
         var inTime = attempt.withMaxTime(left.toMillis() < 1 ? Duration.ofMillis(1) : left);
-        var tables = new Tables(instance);
+        var tables = new Tables(instance, plan.optimizations());
         return Explorer.explore(tables, new Claims(tables), inTime, control, this::pass);
     }
 

@@ -1,11 +1,13 @@
 package dev.ironwright.invariants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import static java.util.stream.Collectors.toMap;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
@@ -17,10 +19,12 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Holds the checker to what the reference explorer finds.
 public final class Agreement {
@@ -32,8 +36,8 @@ public final class Agreement {
 
     private Agreement() {}
 
-    /// Asserts that both find the same, with one, two and four workers, and that every trace is an
-    /// execution, the same one whatever the number of workers.
+    /// Asserts that both find the same with one, two and four workers and in every optimization mode,
+    /// and that all these searches report the same valid trace.
     ///
     /// @return what both find
     static Findings on(Instance instance, Plan plan) {
@@ -48,6 +52,11 @@ public final class Agreement {
             verdicts.add(report.verdict());
             executions.assertAllOf(report);
         }
+        for (var mode : List.of(Optimizations.OFF, Optimizations.EAGER)) {
+            var report = check(instance, plan.withWorkers(1).withOptimizations(mode));
+            assertEquals(expected, Findings.of(report), () -> "optimizations=" + mode);
+            verdicts.add(report.verdict());
+        }
         assertEquals(1, verdicts.size(), () -> "not the same trace: " + verdicts);
         return expected;
     }
@@ -55,6 +64,33 @@ public final class Agreement {
     private static Map<String, Long> leftOut(Report report) {
         return report.remarks().edge().leftOut().stream()
                 .collect(toMap(Edge.LeftOut::constraint, Edge.LeftOut::states));
+    }
+
+    /// Asserts that `--keep-going` finds the same violations, at the same depths, in all modes.
+    ///
+    /// @return the length of the shortest counterexample of each violated claim
+    static Map<String, Integer> onAllViolations(Instance instance, Plan plan) {
+        var keepGoing = plan.withKeepGoing(true);
+        var expected =
+                violations(
+                        check(
+                                instance,
+                                keepGoing.withWorkers(1).withOptimizations(Optimizations.OFF)));
+        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER)) {
+            assertEquals(
+                    expected,
+                    violations(check(instance, keepGoing.withOptimizations(mode))),
+                    () -> "optimizations=" + mode);
+        }
+        return expected;
+    }
+
+    private static Map<String, Integer> violations(Report report) {
+        assertNotEquals("error", report.verdict().label(), () -> report.verdict().toString());
+        return Stream.concat(Stream.of(report.verdict()), report.remarks().further().stream())
+                .filter(Verdict.Violated.class::isInstance)
+                .map(Verdict.Violated.class::cast)
+                .collect(toMap(Verdict.Violated::property, it -> it.trace().length()));
     }
 
     /// So many seeds whose random protocols have few states.

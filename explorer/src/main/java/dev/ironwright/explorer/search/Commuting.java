@@ -25,7 +25,8 @@ public final class Commuting {
     /// True when hosts meet in packets alone. A step of one may be seen by another otherwise; and the
     /// environment may keep a host from its step, and asks all hosts for one budget.
     public boolean possible() {
-        return !tables.hasShared()
+        return tables.optimizations().enabled()
+                && !tables.hasShared()
                 && !tables.hasGhost()
                 && !tables.hasEnvironment()
                 && tables.instance().actions().stream()

@@ -126,7 +126,8 @@ class Worker {
     final void expand(Chunk chunk) {
         var known = index;
         boolean packed =
-                chunk.size() >= FEW || known != null && known.suits(chunk.layout(), tables);
+                chunk.size() >= tables.optimizations().threshold(FEW, 1)
+                        || known != null && known.suits(chunk.layout(), tables);
         var found = packed ? indexFor(chunk.layout()) : plainIndex();
         for (int i = 0; i < chunk.size(); i++) {
             int parent = parentCount++;

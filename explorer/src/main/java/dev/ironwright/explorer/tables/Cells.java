@@ -312,6 +312,18 @@ final class Cells {
         }
     }
 
+    boolean areCached() {
+        return tables.optimizations().enabled();
+    }
+
+    /// Evaluates the steps of these cells again, and fails if a result differs. Takes the lock.
+    void repeat(List<LocalCell> known) {
+        synchronized (tables) {
+            unverified.addAll(known);
+            verify();
+        }
+    }
+
     private MistakeException changed(LocalCell cell) {
         return mistake(
                 cell,

@@ -18,6 +18,7 @@ import java.util.Optional;
 final class Ghosts {
 
     private final Object lock;
+    private final boolean cached;
     private final Steps steps;
     private final Optional<Ghost<?>> first;
     private final Interner values = new Interner("ghost");
@@ -26,10 +27,10 @@ final class Ghosts {
     private final Map<Integer, Event> events = new HashMap<>();
     private Meeting onMeeting = (_, _) -> {};
 
-    /// @param lock that of the tables
     /// @param first the variables as they begin, when there are any
-    Ghosts(Object lock, Steps steps, Optional<Ghost<?>> first, Journal journal) {
-        this.lock = lock;
+    Ghosts(Tables tables, Steps steps, Optional<Ghost<?>> first, Journal journal) {
+        lock = tables;
+        cached = tables.optimizations().enabled();
         this.journal = journal;
         this.steps = steps;
         this.first = first;
@@ -70,7 +71,7 @@ final class Ghosts {
     /// The ghost variables after an event.
     int after(int ghost, Event event) {
         int known = after.get(ghost, event.id());
-        return known == PairMap.ABSENT ? compute(ghost, event) : known;
+        return known == PairMap.ABSENT || !cached ? compute(ghost, event) : known;
     }
 
     /// Tells of ghost variables and an event that met for the first time.
@@ -86,7 +87,7 @@ final class Ghosts {
     private int compute(int ghost, Event event) {
         synchronized (lock) {
             int known = after.get(ghost, event.id());
-            if (known != PairMap.ABSENT) {
+            if (known != PairMap.ABSENT && cached) {
                 return known;
             }
             int next =
@@ -94,9 +95,11 @@ final class Ghosts {
                         case Step.Taken taken -> after(ghost, taken);
                         case Step.Shared _, Step.Environmental _ -> ghost;
                     };
-            after.put(ghost, event.id(), next);
-            journal.found(Journal.Question.GHOST, ghost, event.id(), 0, values.word(next));
-            onMeeting.of(ghost, event);
+            if (known == PairMap.ABSENT) {
+                after.put(ghost, event.id(), next);
+                journal.found(Journal.Question.GHOST, ghost, event.id(), 0, values.word(next));
+                onMeeting.of(ghost, event);
+            }
             return next;
         }
     }

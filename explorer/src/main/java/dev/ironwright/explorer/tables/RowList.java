@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// All rows by their dense ids, whatever they are found by.
 ///
@@ -35,6 +37,9 @@ final class RowList {
     private volatile Row[] rows = new Row[64];
     private int count;
 
+    /// The cells of each row, kept only if they are evaluated again on every lookup.
+    private final @Nullable Map<Integer, List<LocalCell>> repeated;
+
     /// A row that was put lately, and what it is found by.
     private record Recent(Row row, List<LocalCell> cells, RowMap map, int a, int b) {}
 
@@ -42,6 +47,7 @@ final class RowList {
     RowList(Cells cells, int many) {
         this.cells = cells;
         this.many = many;
+        repeated = cells.areCached() ? null : new ConcurrentHashMap<>();
     }
 
     /// The row of these ids in a map, when it is there.
@@ -53,6 +59,9 @@ final class RowList {
         }
         if (row != null) {
             row.meet();
+            if (repeated != null) {
+                cells.repeat(Objects.requireNonNull(repeated.get(row.id)));
+            }
         }
         return row;
     }
@@ -68,6 +77,9 @@ final class RowList {
             rows = Arrays.copyOf(rows, 2 * count);
         }
         var row = builder.build(count);
+        if (repeated != null) {
+            repeated.put(row.id, builder.cells());
+        }
         rows[count++] = row;
         map.put(a, b, row);
         if (cells.mayBeForgotten()) {

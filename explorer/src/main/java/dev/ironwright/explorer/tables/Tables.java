@@ -3,6 +3,7 @@ package dev.ironwright.explorer.tables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.environment.Environments;
 import dev.ironwright.explorer.ids.Interner;
@@ -46,6 +47,7 @@ public final class Tables {
     private final Instance instance;
     private final List<GlobalState> starts;
     private final Optional<Trace> leadIn;
+    private final Optimizations optimizations;
     private final int hosts;
     private final List<Local> locals;
     private final List<Interner> states;
@@ -67,31 +69,34 @@ public final class Tables {
 
     /// Tables for a search that begins in these states instead of the initial ones.
     public Tables(Instance instance, List<GlobalState> starts) {
-        this(instance, starts, Optional.empty(), RowList.MANY, Transitions::new);
+        this(instance, starts, Optional.empty(), Optimizations.ON, Transitions::new);
     }
 
-    /// @param many how many rows are kept before any is forgotten
-    Tables(Instance instance, int many) {
-        this(instance, List.of(), Optional.empty(), many, Transitions::new);
+    public Tables(Instance instance, Optimizations mode) {
+        this(instance, List.of(), Optional.empty(), mode, Transitions::new);
     }
 
     /// Tables for a search that goes on from the end of an execution.
     public static Tables after(Instance instance, Trace execution) {
-        var last = List.of(execution.last());
-        return new Tables(instance, last, Optional.of(execution), RowList.MANY, Transitions::new);
+        return after(instance, execution, Optimizations.ON);
     }
 
-    /// @param many how many rows are kept before any is forgotten
+    public static Tables after(Instance instance, Trace execution, Optimizations mode) {
+        var last = List.of(execution.last());
+        return new Tables(instance, last, Optional.of(execution), mode, Transitions::new);
+    }
+
     /// @param transitions tell the fingerprints of states
     Tables(
             Instance instance,
             List<GlobalState> starts,
             Optional<Trace> leadIn,
-            int many,
+            Optimizations optimizations,
             BiFunction<Tables, Ghosts, Transitions> transitions) {
         this.instance = instance;
         this.starts = List.copyOf(starts);
         this.leadIn = leadIn;
+        this.optimizations = optimizations;
         hosts = instance.hosts().size();
         locals =
                 IntStream.range(0, Math.max(1, hosts))
@@ -104,7 +109,7 @@ public final class Tables {
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
         channels = new Channels(instance, firstChannel, this::receives);
-        rows = new AllRows(this, cells, many);
+        rows = new AllRows(this, cells, optimizations.threshold(RowList.MANY, 4));
         this.transitions = transitions.apply(this, ghosts);
     }
 
@@ -134,6 +139,10 @@ public final class Tables {
         synchronized (this) {
             new JournalReplay(this, rows, ghosts, transitions).tell(written);
         }
+    }
+
+    public Optimizations optimizations() {
+        return optimizations;
     }
 
     public Instance instance() {

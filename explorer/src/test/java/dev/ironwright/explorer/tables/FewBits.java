@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.protocols.model.Instance;
 
@@ -19,7 +20,7 @@ public final class FewBits {
                 instance,
                 List.of(),
                 Optional.empty(),
-                RowList.MANY,
+                Optimizations.ON,
                 (tables, ghosts) -> new Shifted(tables, ghosts, Long.SIZE - bits));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
@@ -42,8 +43,8 @@ class RowListTest {
 
     /// True when something was forgotten.
     private static boolean agrees(Instance instance) {
-        var keeping = new Tables(instance, Integer.MAX_VALUE);
-        var forgetting = new Tables(instance, 4);
+        var keeping = new Tables(instance, Optimizations.OFF);
+        var forgetting = new Tables(instance, Optimizations.EAGER);
         forgetting.journal().begin();
         var expected = explore(keeping);
         assertEquals(expected, explore(forgetting));
@@ -59,7 +60,7 @@ class RowListTest {
         assertEquals(new HashSet<>(keeping.cellValues()), new HashSet<>(forgetting.cellValues()));
         assertEquals(keeping.cells(), forgetting.cellValues().size());
         var written = forgetting.journal().drain();
-        assertDoesNotThrow(() -> new Tables(instance, 4).retell(written));
+        assertDoesNotThrow(() -> new Tables(instance, Optimizations.EAGER).retell(written));
         return forgot;
     }
 

@@ -66,7 +66,9 @@ final class Abstraction {
     int of(int[] state) {
         int folded = view(state);
         int id = known.get(folded, 0);
-        return id == PairMap.ABSENT ? compute(folded, state) : id;
+        return id == PairMap.ABSENT || !tables.optimizations().enabled()
+                ? compute(folded, state)
+                : id;
     }
 
     private int fold(int folded, int view) {
@@ -87,7 +89,7 @@ final class Abstraction {
     private int compute(int folded, int[] state) {
         synchronized (tables) {
             int again = known.get(folded, 0);
-            if (again != PairMap.ABSENT) {
+            if (again != PairMap.ABSENT && tables.optimizations().enabled()) {
                 return again;
             }
             var refinement = refinement(state);
@@ -101,8 +103,10 @@ final class Abstraction {
                 id = values.size();
                 values.add(value);
             }
-            known.put(folded, 0, id);
-            onComputed.accept(state.clone());
+            if (again == PairMap.ABSENT) {
+                known.put(folded, 0, id);
+                onComputed.accept(state.clone());
+            }
             return id;
         }
     }

@@ -155,6 +155,11 @@ final class ClaimGroup implements StateCheck {
 
     /// True when every tuple is right.
     boolean allRight(int[] before, int[] state) {
+        if (!tables.optimizations().enabled()) {
+            synchronized (tables) {
+                return tuples.right(before, state);
+            }
+        }
         boolean right = allRight(before, state, true);
         if (right && pairs != null) {
             pairs.add(before, state);
@@ -224,7 +229,7 @@ final class ClaimGroup implements StateCheck {
                 return known == GroupVerdicts.RIGHT;
             }
             boolean right = isRight(place, element, before, state);
-            memory.asked(atOnce ? GroupTuples.ALL : place, element, before, state);
+            memory.asked(atOnce ? GroupTuples.ALL : place, element, before, state, right);
             var next = memory.verdicts();
             next.put(place, key(next, place, element, before, state), right);
             return right;

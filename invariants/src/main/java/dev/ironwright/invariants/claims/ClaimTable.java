@@ -137,7 +137,7 @@ final class ClaimTable {
     /// @param state reached from one in which every tuple does
     boolean holds(Arrival state) {
         var before = state.before();
-        if (before == null) {
+        if (before == null || !tables.optimizations().enabled()) {
             return allHold(state.state(), state.state());
         }
         var current = index();

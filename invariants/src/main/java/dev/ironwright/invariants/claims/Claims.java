@@ -56,12 +56,16 @@ public final class Claims implements Monitor {
     private final AtomicLong met = new AtomicLong();
     private List<Runnable> likeness = List.of();
 
+    /// True while every expanded state satisfies all invariants, which [#nextViolation] relies on.
+    private volatile boolean incremental;
+
     public Claims(Tables tables) {
         this(tables, new Places(tables));
     }
 
     Claims(Tables tables, Places places) {
         this.tables = tables;
+        incremental = tables.optimizations().enabled();
         all =
                 tables.instance().model().claims().stream()
                         .map(type -> new ClaimTable(tables, places, type))
@@ -171,14 +175,16 @@ public final class Claims implements Monitor {
     @Override
     public int nextViolation(Arrival state) {
         var before = Objects.requireNonNull(state.before());
-        return statesTogether.stillHolds(state, before) ? NONE : violation(state);
+        return incremental && statesTogether.stillHolds(state, before) ? NONE : violation(state);
     }
 
     /// The first claim about states that a state breaks, whether it is an initial one or not.
     public int stateViolation(Arrival state) {
-        return statesTogether.holds(state)
-                ? NONE
-                : first(invariants, claim -> all[claim].holds(state));
+        if (statesTogether.holds(state)) {
+            return NONE;
+        }
+        incremental = false;
+        return first(invariants, claim -> all[claim].allHold(state.state(), state.state()));
     }
 
     /// As [#stateViolation] for claims that may take so long together, as long as none is false.
@@ -267,7 +273,7 @@ public final class Claims implements Monitor {
     @Override
     public boolean rightAtRest(int context, int[] state) {
         return context == NONE
-                ? stepsTogether.knownRight(state)
+                ? tables.optimizations().enabled() && stepsTogether.knownRight(state)
                 : contexts.rightAtRest(context, state);
     }
 
@@ -281,7 +287,7 @@ public final class Claims implements Monitor {
 
     @Override
     public int stepContext(int[] state) {
-        return contexts.of(state);
+        return tables.optimizations().enabled() ? contexts.of(state) : NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.tables.Tables;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class GroupMemory {
 
     /// An element of a place, in a step.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Asked(int place, int element, int[] before, int[] state) {}
+    private record Asked(int place, int element, int[] before, int[] state, boolean right) {}
 
     /// @param places those of the group, and then that of the candidates for a witness
     /// @param source where the places are from
@@ -89,20 +90,20 @@ final class GroupMemory {
 
     /// Told that it was asked whether every tuple is right that mentions an element of a place. Callers
     /// hold the lock of the tables.
-    void asked(int place, int element, int[] before, int[] state) {
+    void asked(int place, int element, int[] before, int[] state, boolean right) {
         askedNow++;
         if (reading != null) {
             look(reading);
         } else if (!unreadable) {
             var now = state.clone();
-            asked.add(new Asked(place, element, aboutSteps ? before.clone() : now, now));
+            asked.add(new Asked(place, element, aboutSteps ? before.clone() : now, now, right));
             if (asked.size() == source.many() / 2) {
                 count();
             } else if (asked.size() >= source.many()) {
                 readIfItMayHelp();
             }
         }
-        if (verdicts.size() >= MOST) {
+        if (verdicts.size() >= tables.optimizations().threshold(MOST, 32)) {
             verdicts = new GroupVerdicts(tables, verdicts.sights());
         }
     }
@@ -110,14 +111,20 @@ final class GroupMemory {
     /// Interchangeable hosts are compared by all tuples that are asked about: then all must be.
     private void readIfItMayHelp() {
         counting = false;
-        unreadable = tuples.areWatched() || lookedUpNow > OFTEN * askedNow;
+        unreadable =
+                tuples.areWatched()
+                        || lookedUpNow > OFTEN * askedNow
+                                && tables.optimizations() != Optimizations.EAGER;
         if (!unreadable) {
             var reader = new GroupReading(tables, source.readClaims(), places);
             for (var it : asked) {
-                tuples.readAgain(reader, it.place, it.element, it.before, it.state);
+                boolean right = tuples.readAgain(reader, it.place, it.element, it.before, it.state);
+                reader.expect(right == it.right);
             }
             reading = reader;
-            remember(new GroupVerdicts(tables, reader.sights()));
+            if (reader.isPossible()) {
+                remember(new GroupVerdicts(tables, reader.sights()));
+            }
             count();
             look(reader);
         }
@@ -126,7 +133,7 @@ final class GroupMemory {
 
     /// Verdicts that hang on less than was read are forgotten, and reading ends where it does not help.
     private void look(GroupReading now) {
-        if (counting && askedNow == TRIAL) {
+        if (counting && askedNow == tables.optimizations().threshold(TRIAL, 64)) {
             counting = false;
             unreadable = lookedUpNow < OFTEN / 2 * askedNow;
         }

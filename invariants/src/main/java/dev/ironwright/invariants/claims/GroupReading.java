@@ -80,6 +80,7 @@ final class GroupReading {
             var chosen = candidates.isEmpty() ? candidates : watched(candidates, places.getLast());
             boolean fails = claims.copyOf(evaluator).firstFailure(copies, chosen).isPresent();
             places.forEach(this::note);
+            expect(readings.isComplete());
             return fails;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
             possible = false;

@@ -49,14 +49,16 @@ final class GroupTuples {
     /// Reads once more what was asked about before anybody was told, and tells from now on.
     ///
     /// @param place [#ALL] when it was asked about all tuples
-    void readAgain(GroupReading reader, int place, int element, int[] before, int[] state) {
+    /// @return true if the instrumented claims hold for these tuples
+    boolean readAgain(GroupReading reader, int place, int element, int[] before, int[] state) {
         reading = reader;
         again = true;
-        var _ =
+        boolean right =
                 place == ALL
                         ? right(before, state)
                         : right(place, elementOf(place, element, before, state), before, state);
         again = false;
+        return right;
     }
 
     /// The id of the element, of a place that has but one in this state.

@@ -26,6 +26,7 @@ final class HostGroups {
     private final Tables tables;
     private final Places places;
     private final int host;
+    private final int few;
     private final ClaimGroup[] all;
 
     /// What is asked where a group sees a difference: often all that are about the same two slots. Found
@@ -73,6 +74,7 @@ final class HostGroups {
         this.tables = tables;
         this.places = places;
         this.host = host;
+        few = tables.optimizations().threshold(FEW, 0);
         this.all = all;
         known = new ChannelDifferences(places.sights());
     }
@@ -93,7 +95,7 @@ final class HostGroups {
     ///
     /// @param before a state that the groups were asked about
     boolean stillRight(Arrival step, int[] before) {
-        if (all.length <= FEW || step.event() == Arrival.NO_EVENT) {
+        if (all.length <= few || step.event() == Arrival.NO_EVENT) {
             return stillRight(all, step, before);
         }
         var now = known;

@@ -37,7 +37,7 @@ public final class Places {
     private final int many;
 
     public Places(Tables tables) {
-        this(tables, MANY);
+        this(tables, tables.optimizations().threshold(MANY, 2));
     }
 
     Places(Tables tables, int many) {

@@ -98,7 +98,9 @@ final class RefinementTable {
     /// True when the specification can do this step, or sees nothing of it.
     boolean allows(Arrival step) {
         var before = step.before();
-        return before == null || !touched(step) || allows(before, step.state());
+        return before == null
+                || tables.optimizations().enabled() && !touched(step)
+                || allows(before, step.state());
     }
 
     private boolean touched(Arrival step) {
@@ -115,6 +117,12 @@ final class RefinementTable {
         int to = abstraction.of(after);
         if (from == to) {
             return true;
+        }
+        if (!tables.optimizations().enabled()) {
+            synchronized (tables) {
+                successors.clear();
+                return way(abstraction.value(from), abstraction.value(to), before).isPresent();
+            }
         }
         int known = verdicts.get(from, to);
         return (known == PairMap.ABSENT ? judge(from, to, before, after) : known) == RIGHT;

@@ -59,7 +59,7 @@ public final class Liveness {
 
     private static LivenessReport decided(Report report, LivenessLimits watch) {
         var instance = report.instance();
-        var tables = new Tables(instance);
+        var tables = new Tables(instance, report.plan().optimizations());
         var graph = new StateGraph(tables, Monitors.of(tables), watch).explored();
         var claimDecider = new ClaimDecider(graph, instance.setup().fairness());
         var claims = temporal(instance).stream().map(claimDecider::of).toList();

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Checkpoints;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
@@ -24,6 +25,9 @@ public final class SearchOptions {
 
     /// The option that names a cluster to search on.
     public static final String CLUSTER = "--cluster";
+
+    /// The option that disables every cache, shortcut and reduction.
+    public static final String NO_OPTIMIZATIONS = "--no-optimizations";
 
     /// More threads than that only wait for each other.
     private static final int MOST_WORKERS = 1024;
@@ -47,6 +51,7 @@ public final class SearchOptions {
                     "--max-time",
                     "--memory",
                     "--exact",
+                    NO_OPTIMIZATIONS,
                     "--keep-going",
                     "--coverage",
                     CHECKPOINT,
@@ -124,6 +129,9 @@ public final class SearchOptions {
                         .withPartialOrder(setting("--por", Plan.PartialOrder.class))
                         .withStorage(storage());
         plan = limited(plan);
+        if (has(NO_OPTIMIZATIONS)) {
+            plan = unoptimized(plan);
+        }
         if (has(CHECKPOINT)) {
             requirePlain(CHECKPOINT, plan);
         }
@@ -136,6 +144,20 @@ public final class SearchOptions {
         }
         plan = has("--keep-going") ? keepingGoing(plan) : plan;
         return isPlain(plan) ? plan : withoutSymmetry(plan);
+    }
+
+    private Plan unoptimized(Plan plan) {
+        for (var reduction : List.of("--symmetry", "--por")) {
+            if (choice(reduction, AUTO_ON_OFF).equals("on")) {
+                throw OptionException.conflict(
+                        NO_OPTIMIZATIONS,
+                        "disables the reductions",
+                        "%s cannot be combined with %s on".formatted(NO_OPTIMIZATIONS, reduction),
+                        "Remove one of the two options.");
+            }
+        }
+        var off = plan.withOptimizations(Optimizations.OFF);
+        return isPlain(off) ? off.withStorage(exact(off.storage())) : off;
     }
 
     private Plan limited(Plan plan) {
@@ -195,7 +217,10 @@ public final class SearchOptions {
     /// On a cluster every state counts for itself and every step is taken.
     private Plan onCluster(Plan plan) {
         requirePlain(CLUSTER, plan);
-        var others = List.of("--exact", "--workers", "--goal").stream().filter(this::has).toList();
+        var others =
+                List.of("--exact", NO_OPTIMIZATIONS, "--workers", "--goal").stream()
+                        .filter(this::has)
+                        .toList();
         if (!others.isEmpty() || plan.symmetry() == Plan.Symmetry.ON) {
             var other = others.isEmpty() ? "--symmetry" : others.getFirst();
             throw OptionException.conflict(

@@ -77,11 +77,32 @@ final class CopiedValues {
         var components = new Object[shape.components.size()];
         boolean same = !own;
         for (int i = 0; i < components.length; i++) {
-            var component = Records.get(shape.components.get(i), value);
+            var component = fieldValue(shape.components.get(i), value);
             components[i] = copy(component);
             same &= components[i] == component;
         }
-        return same ? value : Records.construct(shape.constructor, components);
+        return same ? value : rebuilt(shape, components);
+    }
+
+    /// A constructor may change its arguments, or replace a record by a shared constant. The result
+    /// would then not be a copy, and reads of it could not be attributed to one path.
+    private Object rebuilt(Shape shape, Object[] components) {
+        var copy = Records.construct(shape.constructor, components);
+        var declared = shape.components;
+        for (int i = 0; i < components.length; i++) {
+            var stored = fieldValue(declared.get(i), copy);
+            if (stored != components[i]
+                    && (stored instanceof Record || !components[i].equals(stored))) {
+                throw new UnreadableException(
+                        "the constructor changes a component: " + declared.get(i));
+            }
+        }
+        return copy;
+    }
+
+    private Object fieldValue(RecordComponent component, Object record) {
+        var field = Objects.requireNonNull(model.field(record.getClass(), component.getName()));
+        return Objects.requireNonNull(Notes.get(field, record));
     }
 
     private @Nullable Object copyOrNull(@Nullable Object value) {

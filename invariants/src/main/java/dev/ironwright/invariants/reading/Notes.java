@@ -28,6 +28,8 @@ public final class Notes {
     private final Set<Integer> compared = new TreeSet<>();
     private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
+    private boolean complete = true;
+
     /// Where a record is: in the value of this number.
     private record Spot(int value, Read read) {}
 
@@ -58,6 +60,34 @@ public final class Notes {
     public static int compared(Object one, @Nullable Object other) {
         var notes = of(one);
         return notes == null ? UNKNOWN : notes.compare(one, other);
+    }
+
+    /// Called before `==` compares two references. Copying preserves identity only for null, enum
+    /// constants and classes.
+    public static void comparedByIdentity(
+            @Nullable Object one, @Nullable Object other, Class<?> caller) {
+        if (!isCanonical(one) && !isCanonical(other)) {
+            untracked(caller);
+        }
+    }
+
+    private static boolean isCanonical(@Nullable Object value) {
+        return value == null || value instanceof Enum<?> || value instanceof Class<?>;
+    }
+
+    /// Called before code runs whose reads cannot be recorded.
+    public static void untracked(Class<?> caller) {
+        if (caller.getClassLoader() instanceof ModelCopy copy) {
+            synchronized (copy.notes) {
+                copy.notes.complete = false;
+            }
+        }
+    }
+
+    /// Returns false if a read may have been missed. This is permanent, because a static initializer
+    /// runs only once.
+    synchronized boolean isComplete() {
+        return complete;
     }
 
     private static @Nullable Notes of(@Nullable Object record) {
@@ -99,7 +129,7 @@ public final class Notes {
         }
     }
 
-    private static List<Field> fieldsOf(Class<?> type) {
+    static List<Field> fieldsOf(Class<?> type) {
         var fields =
                 Stream.of(type.getDeclaredFields())
                         .filter(it -> !Modifier.isStatic(it.getModifiers()))
@@ -108,7 +138,7 @@ public final class Notes {
         return fields;
     }
 
-    private static @Nullable Object get(Field field, Object record) {
+    static @Nullable Object get(Field field, Object record) {
         try {
             return field.get(record);
         } catch (IllegalAccessException e) {

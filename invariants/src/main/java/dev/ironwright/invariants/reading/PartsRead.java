@@ -5,7 +5,6 @@ import com.google.common.collect.Sets;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -58,21 +57,13 @@ public final class PartsRead {
             if (at == null || !isRecord(at)) {
                 return ABSENT;
             }
-            var accessor = model.accessor(at.getClass(), name);
-            if (accessor == null) {
+            var field = model.field(at.getClass(), name);
+            if (field == null) {
                 return ABSENT;
             }
-            at = get(accessor, at);
+            at = Notes.get(field, at);
         }
         return at;
-    }
-
-    private static @Nullable Object get(Method accessor, Object record) {
-        try {
-            return accessor.invoke(record);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("component cannot be read: " + accessor, e);
-        }
     }
 
     private boolean isRecord(@Nullable Object value) {

@@ -74,6 +74,12 @@ public final class Readings {
         model.notes.twins(number, before, after, equal);
     }
 
+    /// Returns false if the code has done something whose result the recorded reads do not
+    /// determine, such as an identity comparison.
+    public boolean isComplete() {
+        return model.notes.isComplete();
+    }
+
     /// What code has read that was given a value and did not look at it.
     public PartsRead nothing() {
         return new PartsRead(model, List.of(Read.NOTHING));

@@ -123,6 +123,10 @@ final class Options {
                                 "--exact",
                                 "compares whole states instead of fingerprints;",
                                 "takes more time and memory"),
+                        flag(
+                                "--no-optimizations",
+                                "disables every cache, shortcut and reduction; much slower,",
+                                "for confirming a verdict"),
                         value(
                                 "--checkpoint",
                                 "DIR",

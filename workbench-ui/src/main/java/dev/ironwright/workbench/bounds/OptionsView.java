@@ -104,7 +104,16 @@ final class OptionsView extends VBox {
                                         + " where it left off; so does "
                                         + Program.COMMAND
                                         + " resume."),
-                        exact(model));
+                        exact(model),
+                        unoptimized(model));
+    }
+
+    private static CheckBox unoptimized(SearchingViewModel model) {
+        var box = new CheckBox("Disable optimizations");
+        box.setId("no-optimizations");
+        Buttons.explain(box, "Disables every cache, shortcut and reduction, to confirm a verdict.");
+        box.selectedProperty().bindBidirectional(model.unoptimizedProperty());
+        return box;
     }
 
     private static CheckBox exact(SearchingViewModel model) {

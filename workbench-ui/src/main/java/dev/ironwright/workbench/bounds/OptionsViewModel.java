@@ -41,6 +41,8 @@ public final class OptionsViewModel {
                     "symmetry",
                     "--exact",
                     "exact",
+                    SearchOptions.NO_OPTIMIZATIONS,
+                    "disable optimizations",
                     SearchOptions.CHECKPOINT,
                     "keep in");
 

@@ -26,11 +26,19 @@ public final class SearchingViewModel {
     private final ObjectProperty<Plan.PartialOrder> partialOrder =
             new SimpleObjectProperty<>(Plan.DEFAULT.partialOrder());
     private final BooleanProperty exact = new SimpleBooleanProperty();
+    private final BooleanProperty unoptimized = new SimpleBooleanProperty();
     private final StringProperty memory = new SimpleStringProperty("");
     private final StringProperty folder = new SimpleStringProperty("");
     private final ObjectBinding<Map<String, String>> flags =
             Bindings.createObjectBinding(
-                    this::changed, order, symmetry, partialOrder, exact, memory, folder);
+                    this::changed,
+                    order,
+                    symmetry,
+                    partialOrder,
+                    exact,
+                    unoptimized,
+                    memory,
+                    folder);
 
     /// Which states come next.
     public ObjectProperty<Order> orderProperty() {
@@ -50,6 +58,11 @@ public final class SearchingViewModel {
     /// True when states are told apart by all that they hold.
     public BooleanProperty exactProperty() {
         return exact;
+    }
+
+    /// True if every cache, shortcut and reduction is disabled.
+    public BooleanProperty unoptimizedProperty() {
+        return unoptimized;
     }
 
     /// Memory to stop at, such as `4g`; empty for most of the machine's.
@@ -72,6 +85,7 @@ public final class SearchingViewModel {
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
         exact.set(false);
+        unoptimized.set(false);
         memory.set("");
         folder.set("");
     }
@@ -92,6 +106,9 @@ public final class SearchingViewModel {
         }
         if (exact.get()) {
             changed.put("--exact", "");
+        }
+        if (unoptimized.get()) {
+            changed.put(SearchOptions.NO_OPTIMIZATIONS, "");
         }
         if (!folder.get().isBlank()) {
             changed.put(SearchOptions.CHECKPOINT, folder.get().strip());

@@ -1,0 +1,27 @@
+package dev.ironwright.explorer;
+
+/// Whether a search uses its caches and shortcuts. All modes must give the same verdict.
+public enum Optimizations {
+    /// Each optimization starts when the search is large enough to benefit from it.
+    ON,
+
+    /// Every step and every claim is evaluated in every state. Use it to confirm a verdict.
+    OFF,
+
+    /// All thresholds are at their minimum, so that small models exercise the optimized paths.
+    EAGER;
+
+    /// Returns true if cached results and shortcuts may be used.
+    public boolean enabled() {
+        return this != OFF;
+    }
+
+    /// Returns the size at which an optimization starts in this mode.
+    public int threshold(int normal, int minimum) {
+        return switch (this) {
+            case ON -> normal;
+            case OFF -> Integer.MAX_VALUE;
+            case EAGER -> minimum;
+        };
+    }
+}

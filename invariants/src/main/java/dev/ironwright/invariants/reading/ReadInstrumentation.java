@@ -1,0 +1,135 @@
+package dev.ironwright.invariants.reading;
+
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.regex.Pattern;
+
+/// Rewrites a class so that it reports to [Notes] every field that it reads, and every operation
+/// whose result those reads do not determine.
+final class ReadInstrumentation {
+    private static final ClassDesc NOTES = ClassDesc.of(Notes.class.getName());
+    private static final MethodTypeDesc READ = MethodTypeDesc.of(CD_void, CD_Object, CD_String);
+    private static final MethodTypeDesc ALL_READ = MethodTypeDesc.of(CD_void, CD_Object);
+    private static final MethodTypeDesc COMPARED = MethodTypeDesc.of(CD_int, CD_Object, CD_Object);
+    private static final MethodTypeDesc BY_IDENTITY =
+            MethodTypeDesc.of(CD_void, CD_Object, CD_Object, CD_Class);
+    private static final MethodTypeDesc UNTRACKED = MethodTypeDesc.of(CD_void, CD_Class);
+
+    /// Library methods that use reflection or object identity, as `Lowner;name`.
+    private static final Pattern OPAQUE =
+            Pattern.compile(
+                    "Ljava/(lang/(reflect|invoke|ref)|io|beans)/"
+                        + "|L(java|com/google)/.*(Identity|identityHash|Equivalence;|arbitrary|weakKeys)"
+                        + "|Ldev/ironwright/protocols/model/(Records|Labels|BoundsType);");
+
+    private final ClassDesc self;
+    private final boolean isRecord;
+
+    private ReadInstrumentation(ClassModel type) {
+        self = type.thisClass().asSymbol();
+        isRecord =
+                type.superclass()
+                        .filter(it -> it.asInternalName().equals("java/lang/Record"))
+                        .isPresent();
+    }
+
+    static byte[] apply(ClassFile file, byte[] compiled) {
+        var type = file.parse(compiled);
+        var instrumentation = new ReadInstrumentation(type);
+        return file.transformClass(
+                type,
+                (builder, element) -> {
+                    if (element instanceof MethodModel method) {
+                        builder.transformMethod(method, instrumentation.of(method));
+                    } else {
+                        builder.with(element);
+                    }
+                });
+    }
+
+    private MethodTransform of(MethodModel method) {
+        return (builder, part) -> {
+            if (part instanceof CodeModel code) {
+                builder.withCode(to -> {
+                    if (isRecord) {
+                        onEntry(method, to);
+                    }
+                    for (var each : code) {
+                        before(each, to);
+                        to.with(each);
+                    }
+                });
+            } else {
+                builder.with(part);
+            }
+        };
+    }
+
+    private void before(CodeElement element, CodeBuilder to) {
+        if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETFIELD) {
+            to.dup().loadConstant(field.name().stringValue()).invokestatic(NOTES, "read", READ);
+        } else if (comparesReferences(element)) {
+            to.dup2().loadConstant(self).invokestatic(NOTES, "comparedByIdentity", BY_IDENTITY);
+        } else if (isOpaque(element)) {
+            to.loadConstant(self).invokestatic(NOTES, "untracked", UNTRACKED);
+        }
+    }
+
+    private static boolean comparesReferences(CodeElement element) {
+        return element instanceof BranchInstruction branch
+                && (branch.opcode() == Opcode.IF_ACMPEQ || branch.opcode() == Opcode.IF_ACMPNE);
+    }
+
+    private static boolean isOpaque(CodeElement element) {
+        return switch (element) {
+            case InvokeInstruction call ->
+                    isOpaque(call.owner().asSymbol(), call.name().stringValue());
+            case InvokeDynamicInstruction call ->
+                    call.bootstrapArgs().stream()
+                            .anyMatch(it ->
+                                    it instanceof DirectMethodHandleDesc method
+                                            && isOpaque(method.owner(), method.methodName()));
+            default -> false;
+        };
+    }
+
+    private static boolean isOpaque(ClassDesc owner, String method) {
+        return OPAQUE.matcher(owner.descriptorString() + method).lookingAt();
+    }
+
+    /// A record's generated `equals`, `hashCode` and `toString` read all of its fields without
+    /// field instructions.
+    private static void onEntry(MethodModel method, CodeBuilder to) {
+        var signature = method.methodName().stringValue() + method.methodType().stringValue();
+        switch (signature) {
+            case "hashCode()I", "toString()Ljava/lang/String;" ->
+                    to.aload(0).invokestatic(NOTES, "allRead", ALL_READ);
+            case "equals(Ljava/lang/Object;)Z" -> {
+                var unknown = to.newLabel();
+                to.aload(0).aload(1).invokestatic(NOTES, "compared", COMPARED);
+                to.dup().iflt(unknown).ireturn();
+                to.labelBinding(unknown).pop();
+            }
+            default -> {}
+        }
+    }
+}
