@@ -1,6 +1,7 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.util.Objects.requireNonNull;
@@ -90,7 +91,9 @@ class ResumeTest {
                     """
                     self.n + 1    | self.n + 2    | action=Walk host=walker0 state=Walker[n=0]
                     is there      | is no more    |
-                    < 1000        | < 999         | claim Near is written differently
+                    < 1000        | < 999         |
+                    < 1000        | != 3          | claim Near is violated within the saved states
+                    < 1000        | != 0          | claim Near is violated within the saved states
                     "30"          | "31"          | bound most was 30, is 31
                     Walker.class, 2 | Walker.class, 3 | hosts was [walker0, walker1], is [walker0, walker1, walker2]
                     new Walker(0) | new Walker(1) | another initial state
@@ -125,6 +128,64 @@ class ResumeTest {
         assertEquals(1223, run.json().get("distinctStates").getAsInt());
         assertEquals(6262, run.json().get("generatedStates").getAsInt());
         assertEquals(25, run.json().get("depth").getAsInt());
+    }
+
+    @Test
+    void aMovedProjectResumes(@TempDir Path elsewhere) throws IOException {
+        Files.move(model(), elsewhere.resolve("Walking.java"));
+        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+    }
+
+    @Test
+    void aCopiedProjectUsesItsOwnModel(@TempDir Path elsewhere) throws IOException {
+        Files.copy(model(), elsewhere.resolve("Walking.java"));
+        Files.writeString(model(), "not Java");
+        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+    }
+
+    @Test
+    void aCheckpointMovedWithoutItsModelResumes(@TempDir Path elsewhere) throws IOException {
+        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+    }
+
+    private static void assertFinishes(Path saved) {
+        var run = Run.of("resume", saved.toString(), "--max-states", "100000", "--format", "json");
+        assertEquals(0, run.exit(), run::err);
+        assertEquals(961, run.json().get("distinctStates").getAsInt());
+        assertFalse(run.err().contains("Rechecking"), run::err);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leader-vote, off", "leader-vote, on", "leader-lease, off"})
+    void searchesWithFaultsAndClocksResume(String model, String symmetry) {
+        var saved = folder.resolve(model).toString();
+        var first =
+                Run.of(
+                        "check",
+                        model,
+                        "--symmetry",
+                        symmetry,
+                        "--max-depth",
+                        "6",
+                        "--checkpoint",
+                        saved);
+        assertEquals(78, first.exit(), first::err);
+        var resumed = Run.of("resume", saved, "--max-depth", "9", "--format", "json");
+        assertFalse(resumed.err().contains("starts again"), resumed::err);
+        assertFalse(resumed.err().contains("Rechecking"), resumed::err);
+        var whole =
+                Run.of(
+                        "check",
+                        model,
+                        "--symmetry",
+                        symmetry,
+                        "--max-depth",
+                        "9",
+                        "--format",
+                        "json");
+        for (var key : List.of("verdict", "distinctStates", "generatedStates", "stoppedByClocks")) {
+            assertEquals(whole.json().get(key), resumed.json().get(key), key);
+        }
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.explorer.Checkpoints;
+import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
@@ -23,10 +25,12 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +138,7 @@ class PicturesTest {
     }
 
     @Test
-    void aPictureIsNoPartOfWhatIsSearched() {
+    void aPictureIsNoPartOfWhatIsSearched(@TempDir Path folder) {
         var plain = token("", "", "");
         var among = "interface Pictures { " + PICTURE + " }";
         var drawn =
@@ -144,15 +148,22 @@ class PicturesTest {
                         token(", Pictures", "", among));
         for (var instance : drawn) {
             assertTrue(StatePictures.isDrawn(instance));
-            assertEquals(Subject.of(plain, Plan.DEFAULT), Subject.of(instance, Plan.DEFAULT));
-            assertEquals(6, states(instance));
+            var saved = folder.resolve("saved" + drawn.indexOf(instance));
+            assertTrue(states(plain, saving(saved, Origin.ANEW).withMaxDepth(2)) < 6);
+            assertEquals(6, states(instance, saving(saved, Origin.SAVED)));
+            assertEquals(6, states(instance, Plan.DEFAULT));
         }
         var other = token(", Other", "", "interface Other { int SIZE = 3; }");
         assertNotEquals(Subject.of(plain, Plan.DEFAULT), Subject.of(other, Plan.DEFAULT));
     }
 
-    private static long states(Instance instance) {
-        return Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT)
+    private static Plan saving(Path folder, Origin origin) {
+        var checkpoints = new Checkpoints(folder, Duration.ofMinutes(5), origin, List.of());
+        return Plan.DEFAULT.withStorage(Plan.DEFAULT.storage().withCheckpoints(checkpoints));
+    }
+
+    private static long states(Instance instance, Plan plan) {
+        return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT)
                 .census()
                 .distinct();
     }

@@ -5,6 +5,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.store.Folders;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +67,7 @@ public final class CheckpointFolder implements AutoCloseable {
                             .formatted(folder, folder));
         }
         try {
-            Files.createDirectories(folder);
+            Folders.create(folder);
             refuseForeign(folder);
             var opened = open(folder);
             opened.lockFile.write(ByteBuffer.wrap(OURS.getBytes(StandardCharsets.UTF_8)), 0);
@@ -84,7 +85,7 @@ public final class CheckpointFolder implements AutoCloseable {
                 && Files.readString(lock, StandardCharsets.ISO_8859_1).equals(OURS)) {
             return;
         }
-        for (var name : List.of(LOCK, "journal", "states", "manifest.new")) {
+        for (var name : List.of(LOCK, "journal", "states", "manifest.new", "levels")) {
             var file = folder.resolve(name);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.size(file) > 0)) {
                 throw new CheckpointException(
@@ -107,6 +108,7 @@ public final class CheckpointFolder implements AutoCloseable {
                 Files.deleteIfExists(folder.resolve(name));
             }
             LevelFiles.ofCheckpoint(folder).delete();
+            LevelFiles.ofCheckpoint(folder).alternate().delete();
         } catch (IOException e) {
             throw new CheckpointException("a checkpoint cannot be deleted: " + describe(e), e);
         }
@@ -185,7 +187,7 @@ public final class CheckpointFolder implements AutoCloseable {
     /// Replaces the manifest.
     public void write(Manifest manifest) throws IOException {
         var body = new ByteArrayOutputStream();
-        ManifestCoding.write(manifest, new DataOutputStream(body));
+        ManifestCoding.write(Relocation.mark(manifest, folder), new DataOutputStream(body));
         var file = new ByteArrayOutputStream();
         var out = new DataOutputStream(file);
         out.writeLong(MAGIC);
@@ -212,16 +214,7 @@ public final class CheckpointFolder implements AutoCloseable {
                 manifest(folder),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        forceFolder();
-    }
-
-    /// Not every system lets a folder be opened; there the move is on disk soon all the same.
-    private void forceFolder() {
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (IOException _) {
-            // Nothing to be done.
-        }
+        Folders.sync(folder);
     }
 
     private static int sum(byte[] bytes) {
@@ -244,7 +237,7 @@ public final class CheckpointFolder implements AutoCloseable {
             throw new CheckpointException("there is no checkpoint: folder=" + folder);
         }
         try {
-            return read(path, Files.readAllBytes(path));
+            return Relocation.apply(read(path, Files.readAllBytes(path)), folder);
         } catch (IOException e) {
             throw new CheckpointException("a checkpoint cannot be read: " + describe(e), e);
         }

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /// How far a search is, and of what: everything that is neither in the log nor in the journal.
 ///
-/// @param subject what is searched, by name; must be the same when it goes on
+/// @param subject what is searched, as [Subject] describes it, and where it is stored
 /// @param request what was asked for, kept for whoever resumes
 public record Manifest(
         Map<String, String> subject, List<String> request, Position position, Counts counts) {
@@ -46,6 +46,7 @@ public record Manifest(
     /// @param found as the search writes it
     /// @param leftOut how many states each claim left out that is a constraint; none where that was
     ///     not written down
+    /// @param stopped the number of states that wait for clocks beyond their last tick
     public record Counts(
             long initialDistinct,
             long distinct,
@@ -56,5 +57,6 @@ public record Manifest(
             ImmutableLongArray fresh,
             ImmutableLongArray asked,
             ImmutableLongArray found,
-            ImmutableLongArray leftOut) {}
+            ImmutableLongArray leftOut,
+            long stopped) {}
 }

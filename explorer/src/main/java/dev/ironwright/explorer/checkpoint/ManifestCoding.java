@@ -68,6 +68,7 @@ final class ManifestCoding {
                 out.writeLong(words.get(i));
             }
         }
+        out.writeLong(counts.stopped());
     }
 
     static Manifest read(DataInputStream in) throws IOException {
@@ -110,7 +111,8 @@ final class ManifestCoding {
                 words(in),
                 words(in),
                 words(in),
-                in.available() > 0 ? words(in) : ImmutableLongArray.of());
+                in.available() > 0 ? words(in) : ImmutableLongArray.of(),
+                in.available() > 0 ? in.readLong() : 0);
     }
 
     private static ImmutableLongArray words(DataInputStream in) throws IOException {

@@ -5,19 +5,25 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The identity of a search, by name: a search is resumed only where all of it is unchanged.
+/// Identifies a search, and decides whether its checkpoint is resumed, rechecked or rejected.
 public final class Subject {
 
     private static final String NONE = "none";
+    private static final String CODE = "code";
+    private static final Set<String> IDENTITY =
+            Set.of("model", "network", "hosts", "actions", "claims");
 
     private Subject() {}
 
-    /// The model, its bounds, its claims with their code, and the options that change what is found.
+    /// Describes the model, its bounds, its code and the options that affect the result.
     public static Map<String, String> of(Instance instance, Plan plan) {
         var facts = new LinkedHashMap<String, String>();
         var model = instance.model();
@@ -35,9 +41,7 @@ public final class Subject {
         facts.put(
                 "claims",
                 model.claims().stream().map(ClaimType::name).collect(Collectors.joining(", ")));
-        for (var claim : model.claims()) {
-            facts.put("claim " + claim.name(), ClaimCode.of(claim.record()));
-        }
+        CodeDigest.of(model).ifPresent(digest -> facts.put(CODE, digest));
         facts.put("option deadlock", String.valueOf(plan.deadlock()));
         if (plan.keepsGoing()) {
             facts.put("option keep-going", "true");
@@ -47,32 +51,37 @@ public final class Subject {
         return facts;
     }
 
-    /// Refuses to go on with another subject, and says what differs.
+    /// Returns true if saved results must be rechecked, because the code may have changed.
     ///
-    /// @throws CheckpointException when something does
-    public static void requireSame(Map<String, String> saved, Map<String, String> now) {
+    /// @throws CheckpointException if the checkpoint belongs to a different search
+    public static boolean needsRecheck(Map<String, String> saved, Map<String, String> now) {
         var names = new TreeSet<>(saved.keySet());
         names.addAll(now.keySet());
-        var differing =
-                names.stream()
-                        .filter(name ->
-                                !saved.getOrDefault(name, NONE)
-                                        .equals(now.getOrDefault(name, NONE)))
-                        .map(name -> difference(name, saved, now))
-                        .toList();
-        if (!differing.isEmpty()) {
-            throw CheckpointException.ofChange(
-                    "something else was searched when the checkpoint was written: "
-                            + String.join("; ", differing));
+        var differences = new ArrayList<String>();
+        for (var name : names) {
+            var before = saved.getOrDefault(name, NONE);
+            var after = now.getOrDefault(name, NONE);
+            // Adding or removing a bound changes the code, so the recheck decides.
+            boolean compared =
+                    IDENTITY.contains(name)
+                            || name.startsWith("option ")
+                            || (name.startsWith("bound ")
+                                    && saved.containsKey(name)
+                                    && now.containsKey(name));
+            if (compared && !before.equals(after)) {
+                differences.add("%s was %s, is %s".formatted(name, before, after));
+            }
         }
+        if (!differences.isEmpty()) {
+            throw changed(String.join("; ", differences));
+        }
+        return !saved.containsKey(CODE) || !Objects.equals(saved.get(CODE), now.get(CODE));
     }
 
-    private static String difference(
-            String name, Map<String, String> saved, Map<String, String> now) {
-        if (name.startsWith("claim ") && saved.containsKey(name) && now.containsKey(name)) {
-            return name + " is written differently";
-        }
-        return "%s was %s, is %s"
-                .formatted(name, saved.getOrDefault(name, NONE), now.getOrDefault(name, NONE));
+    /// Returns the error for a checkpoint that does not match the current model.
+    public static CheckpointException changed(String difference) {
+        return CheckpointException.ofChange(
+                "the model has changed since the checkpoint: %s. Undo the change, or start a new check in another folder."
+                        .formatted(difference));
     }
 }

@@ -1,21 +1,18 @@
 package dev.ironwright.explorer.cluster;
 
-import dev.ironwright.explorer.store.DiskException;
-
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.function.LongConsumer;
 
 /// The files of finished levels, in a folder that every process of a search sees.
@@ -27,27 +24,70 @@ import java.util.function.LongConsumer;
 /// - `N.left`: the fingerprints of states that a constraint leaves out;
 /// - `N.states`: blocks of the states themselves, which are deleted once the next level is finished.
 ///
-/// A file gets its name when it is complete, so whoever does a task again replaces a whole file.
+/// Each is a [ChecksummedFile], so a retried task replaces whole files.
 ///
 /// @param folder of all levels
 public record LevelFiles(Path folder) {
 
+    private static final String PRIMARY = "levels";
+    private static final String ALTERNATE = "levels.rechecked";
+
     /// Those in the folder of a checkpoint.
     public static LevelFiles ofCheckpoint(Path checkpoint) {
-        return new LevelFiles(checkpoint.resolve("levels"));
+        return new LevelFiles(checkpoint.resolve(PRIMARY));
     }
 
-    /// True when there are any.
-    public boolean exist() {
-        return Files.isDirectory(folder);
+    /// The other of a checkpoint's two level folders, into which a recheck writes.
+    public LevelFiles alternate() {
+        return new LevelFiles(
+                folder.resolveSibling(folder.endsWith(PRIMARY) ? ALTERNATE : PRIMARY));
     }
 
-    private Path level(int level) {
-        return folder.resolve("%05d".formatted(level));
+    private ChecksummedFile file(int level, String name) {
+        return new ChecksummedFile(folder, String.format(Locale.ROOT, "%05d/%s", level, name));
     }
 
-    private Path file(int level, int partition, String kind) {
-        return level(level).resolve(partition + "." + kind);
+    private ChecksummedFile file(int level, int partition, String kind) {
+        return file(level, partition + "." + kind);
+    }
+
+    private List<ChecksummedFile> files(int level, int partitions, boolean withStates) {
+        var files = new ArrayList<>(List.of(file(level, "values"), file(level, "finished")));
+        for (int partition = 0; partition < partitions; partition++) {
+            files.add(file(level, partition, "found"));
+            files.add(file(level, partition, "left"));
+            if (withStates) {
+                files.add(file(level, partition, "states"));
+            }
+        }
+        return files;
+    }
+
+    /// Verifies the content of a level's files against their checksums.
+    public void verify(int level, int partitions, boolean withStates) {
+        files(level, partitions, withStates).forEach(ChecksummedFile::verify);
+    }
+
+    /// Returns the sum of the checksums of a level's files.
+    public long checksum(int level, int partitions, boolean withStates) {
+        return files(level, partitions, withStates).stream()
+                .mapToLong(ChecksummedFile::checksum)
+                .sum();
+    }
+
+    /// Counts a level's states by file size, which also works for files without checksums.
+    public long count(int level) {
+        var first = file(level, 0, "found");
+        try (var files =
+                Files.newDirectoryStream(first.path().resolveSibling(""), "[0-9]*.found")) {
+            long states = 0;
+            for (var file : files) {
+                states += Files.size(file) / (2 * Long.BYTES);
+            }
+            return states;
+        } catch (IOException e) {
+            throw first.damaged(e);
+        }
     }
 
     /// Writes what a file is to hold.
@@ -56,25 +96,9 @@ public record LevelFiles(Path folder) {
         void to(DataOutputStream out) throws IOException;
     }
 
-    private static long write(Path file, Writing writing) {
-        try {
-            Files.createDirectories(file.getParent());
-            var unfinished = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
-            try (var out =
-                    new DataOutputStream(
-                            new BufferedOutputStream(Files.newOutputStream(unfinished), 1 << 16))) {
-                writing.to(out);
-            }
-            long bytes = Files.size(unfinished);
-            Files.move(
-                    unfinished,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-            return bytes;
-        } catch (IOException e) {
-            throw new DiskException("a level cannot be written: " + file, e);
-        }
+    /// Temporary levels do not outlive the search, so only those of a checkpoint are synced.
+    private long write(ChecksummedFile file, Writing writing) {
+        return file.write(writing, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
     }
 
     /// Writes the states of a partition; gives the bytes.
@@ -85,9 +109,7 @@ public record LevelFiles(Path folder) {
     /// Reads the states of a partition.
     public DataInputStream states(int level, int partition) {
         try {
-            return new DataInputStream(
-                    new BufferedInputStream(
-                            Files.newInputStream(file(level, partition, "states")), 1 << 16));
+            return file(level, partition, "states").open();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,8 +132,8 @@ public record LevelFiles(Path folder) {
     }
 
     /// Calls back for every `step`-th word of a file.
-    private static void longs(Path file, int step, LongConsumer action) {
-        try (var channel = FileChannel.open(file)) {
+    private static void longs(ChecksummedFile file, int step, LongConsumer action) {
+        try (var channel = Channels.newChannel(file.open())) {
             var bytes = ByteBuffer.allocate(1 << 16);
             while (channel.read(bytes) >= 0) {
                 bytes.flip();
@@ -128,10 +150,7 @@ public record LevelFiles(Path folder) {
 
     /// The fingerprint of the state from which one was found; empty when it is not of this level.
     public OptionalLong before(int level, int partition, long fingerprint) {
-        try (var in =
-                new DataInputStream(
-                        new BufferedInputStream(
-                                Files.newInputStream(file(level, partition, "found")), 1 << 16))) {
+        try (var in = file(level, partition, "found").open()) {
             while (in.available() > 0) {
                 long state = in.readLong();
                 long from = in.readLong();
@@ -147,7 +166,7 @@ public record LevelFiles(Path folder) {
 
     /// Writes the values that a level needs and none before it did.
     public void writeValues(int level, byte[] values) {
-        var _ = write(level(level).resolve("values"), out -> out.write(values));
+        var _ = write(file(level, "values"), out -> out.write(values));
     }
 
     /// What [#writeValues] wrote.
@@ -157,7 +176,7 @@ public record LevelFiles(Path folder) {
 
     /// Writes what else is to be known of a level, which is finished with it.
     public void finish(int level, byte[] summary) {
-        var _ = write(level(level).resolve("finished"), out -> out.write(summary));
+        var _ = write(file(level, "finished"), out -> out.write(summary));
     }
 
     /// What [#finish] wrote.
@@ -166,8 +185,8 @@ public record LevelFiles(Path folder) {
     }
 
     private byte[] bytes(int level, String name) {
-        try {
-            return Files.readAllBytes(level(level).resolve(name));
+        try (var in = file(level, name).open()) {
+            return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -177,7 +196,7 @@ public record LevelFiles(Path folder) {
     public void forgetStates(int level, int partitions) {
         try {
             for (int partition = 0; partition < partitions; partition++) {
-                Files.deleteIfExists(file(level, partition, "states"));
+                Files.deleteIfExists(file(level, partition, "states").path());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

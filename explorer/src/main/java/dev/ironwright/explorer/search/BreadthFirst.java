@@ -1,7 +1,5 @@
 package dev.ironwright.explorer.search;
 
-import com.google.common.primitives.ImmutableLongArray;
-
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Control;
@@ -22,16 +20,13 @@ import dev.ironwright.explorer.tables.CutException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongBiFunction;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /// Explores level by level, so that whatever is found first is as near as anything can be.
 ///
@@ -115,7 +110,7 @@ final class BreadthFirst implements SearchAlgorithm {
     public Exploration run() {
         try (var pool = new WorkerPool(tables, plan, seen::close)) {
             begin(Progress.Phase.INITIAL_STATES);
-            pool.call(this::enter, this::tick);
+            enter(pool);
             begin(Progress.Phase.SEARCH);
             save();
             levels(pool);
@@ -199,7 +194,7 @@ final class BreadthFirst implements SearchAlgorithm {
     private boolean finish(WorkerPool pool) {
         while (!level.exhausted()) {
             layout = expand(pool);
-            pool.call(this::verify, this::tick);
+            pool.run(this::verify, this::tick);
             if (!level.exhausted()) {
                 if (limits.met().isPresent() || findings.failure().isPresent()) {
                     return false;
@@ -226,10 +221,9 @@ final class BreadthFirst implements SearchAlgorithm {
         }
     }
 
-    private @Nullable Void verify() {
+    private void verify() {
         tables.verify();
         reduction.verify();
-        return null;
     }
 
     private PackedLayout expand(WorkerPool pool) {
@@ -254,20 +248,23 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     /// Enters the initial states, or all that was saved.
-    private @Nullable Void enter() {
+    private void enter(WorkerPool pool) {
         var saved = saver.flatMap(CheckpointSaver::saved);
         if (saved.isPresent()) {
-            enterSaved(saved.get());
+            enterSaved(saver.orElseThrow(), saved.get(), pool);
         } else {
-            initial.addAll(tables.initial(this::uncut));
-            layout = enterInitialStates();
+            layout = pool.call(this::enterInitialStates, this::tick);
             next();
         }
-        return null;
     }
 
-    private void enterSaved(Manifest saved) {
-        initial.addAll(saver.orElseThrow().restore(log, this::enterAll));
+    private void enterSaved(CheckpointSaver from, Manifest saved, WorkerPool pool) {
+        Consumer<Chunk> reader = from.needsRecheck() ? _ -> {} : this::enterAll;
+        initial.addAll(pool.call(() -> from.restore(log, reader), this::tick));
+        if (from.needsRecheck()) {
+            new CheckpointRecheck(tables, monitor, plan, reduction, seen, log)
+                    .run(saved, initial, pool, this::withinLimits, this::tick);
+        }
         var counts = saved.counts();
         initialDistinct = counts.initialDistinct();
         nanosBefore = counts.nanos();
@@ -294,6 +291,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private PackedLayout enterInitialStates() {
+        initial.addAll(tables.initial(this::uncut));
         reduction.begin(initial);
         var initialStateFilter =
                 new InitialStateFilter(tables, monitor, findings, workers.getFirst().tally());
@@ -317,9 +315,13 @@ final class BreadthFirst implements SearchAlgorithm {
 
     /// Asked by every worker after each chunk; once it says no, the verdict says why.
     private boolean goOn() {
+        return withinLimits() && !pausing() && findings.failure().isEmpty();
+    }
+
+    private boolean withinLimits() {
         control.proceed();
         limits.look();
-        return !over && !pausing() && limits.met().isEmpty() && findings.failure().isEmpty();
+        return !over && limits.met().isEmpty();
     }
 
     /// Called about ten times a second while workers work.
@@ -363,25 +365,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private Counts counts() {
-        workers.forEach(worker -> worker.tally().settle());
-        int actions = tables.instance().model().actions().size();
-        return new Counts(
-                initialDistinct,
-                sum(Worker::distinct),
-                sum(Worker::generated),
-                sum(Worker::expanded),
-                nanos(),
-                tallied(tables.rowCount(), RowCounts::visits),
-                tallied(actions, RowCounts::fresh),
-                totals().asked(),
-                findings.saved(),
-                tallied(tables.instance().model().claims().size(), RowCounts::leftOut));
-    }
-
-    private ImmutableLongArray tallied(int count, ToLongBiFunction<RowCounts, Integer> tally) {
-        return ImmutableLongArray.copyOf(
-                LongStream.range(0, count)
-                        .map(i -> sum(it -> tally.applyAsLong(it.tally(), (int) i))));
+        return new SavedCounts(tables, workers).of(initialDistinct, nanos(), totals(), findings);
     }
 
     private Footprint footprint() {

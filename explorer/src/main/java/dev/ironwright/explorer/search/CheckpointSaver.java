@@ -10,13 +10,11 @@ import dev.ironwright.explorer.checkpoint.Manifest.Counts;
 import dev.ironwright.explorer.checkpoint.Manifest.Level;
 import dev.ironwright.explorer.checkpoint.Manifest.Position;
 import dev.ironwright.explorer.checkpoint.Subject;
-import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.DamageException;
 import dev.ironwright.explorer.store.DiskException;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.ReadHosts;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -33,25 +31,13 @@ final class CheckpointSaver implements AutoCloseable {
     private final Tables tables;
     private final Map<String, String> subject;
     private final Optional<Manifest> saved;
+    private final boolean needsRecheck;
     private final long room;
     private final Identity identity;
     private volatile long last = System.nanoTime();
 
     /// @throws dev.ironwright.explorer.CheckpointException when the folder cannot be used
     CheckpointSaver(Checkpoints wanted, Tables tables, Plan plan) {
-        if (tables.hasEnvironment()) {
-            throw new CheckpointException(
-                    "a search with faults or clocks is not saved: faults=%s. Leave --checkpoint out, or set their budgets to 0."
-                            .formatted(tables.instance().setup().faults()));
-        }
-        tables.instance().actions().stream()
-                .filter(action -> action.action() instanceof ReadHosts<?, ?>)
-                .findFirst()
-                .ifPresent(action -> {
-                    throw new CheckpointException(
-                            "a search is not saved in which an action looks at all hosts: action=%s. Leave --checkpoint out."
-                                    .formatted(action.type().name()));
-                });
         this.wanted = wanted;
         this.tables = tables;
         room = plan.storage().room();
@@ -62,8 +48,8 @@ final class CheckpointSaver implements AutoCloseable {
                     case ANEW -> Optional.empty();
                     case SAVED -> Optional.of(CheckpointFolder.read(wanted.folder()));
                 };
-        saved.ifPresent(it -> Subject.requireSame(it.subject(), subject));
-        if (saved.isPresent() && LevelFiles.ofCheckpoint(wanted.folder()).exist()) {
+        needsRecheck = saved.isPresent() && Subject.needsRecheck(saved.get().subject(), subject);
+        if (saved.isPresent() && LevelStore.isOfCluster(saved.get())) {
             throw new CheckpointException(
                     "this search was saved on a cluster, and goes on there: folder="
                             + wanted.folder());
@@ -78,6 +64,11 @@ final class CheckpointSaver implements AutoCloseable {
     /// What was saved, when the search goes on.
     Optional<Manifest> saved() {
         return saved;
+    }
+
+    /// True if the saved results cannot be used without a [CheckpointRecheck].
+    boolean needsRecheck() {
+        return needsRecheck;
     }
 
     /// The log, of which all states stay on disk.

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Footprint;
 import dev.ironwright.explorer.Order;
@@ -108,6 +109,8 @@ final class ClusterSearch implements SearchAlgorithm {
             limits.meet(Limit.DISK);
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
+        } catch (CheckpointException e) {
+            throw e;
         } catch (RuntimeException | StackOverflowError e) {
             var mistake = tables.stray(e);
             if (mistake.isEmpty()) {

@@ -17,49 +17,105 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /// Where the levels of a search on a cluster lie: in the folder of a checkpoint, where it is saved after
 /// each of them, or in a temporary one.
+///
+/// Expanded levels keep only fingerprints, so a recheck recomputes them in a second folder.
+/// The manifest switches to that folder once the recheck has reached the saved depth.
 final class LevelStore implements AutoCloseable {
 
     private static final ImmutableLongArray NONE = ImmutableLongArray.of();
+    private static final String FOLDER = "level folder";
+    private static final String CHECKSUM = "level checksum";
 
-    private final LevelFiles files;
     private final ValueCoding coding;
-    private final Map<String, String> subject;
+    private final Map<String, String> subject = new LinkedHashMap<>();
     private final Optional<Checkpoints> wanted;
     private final Optional<CheckpointFolder> checkpoint;
-    private final int saved;
+    private LevelFiles files;
+    private int saved;
+
+    /// The depth of the checkpoint that is being rechecked, or 0.
+    private int recheckDepth;
+
+    /// The checksum of the finished levels, excluding their states.
+    private long checksum;
 
     LevelStore(Plan plan, Tables tables, ValueCoding coding) {
         this.coding = coding;
         wanted = plan.storage().checkpoints();
-        subject = Subject.of(tables.instance(), plan);
         if (wanted.isEmpty()) {
             files = temporary();
             checkpoint = Optional.empty();
-            saved = 0;
             return;
         }
+        subject.putAll(Subject.of(tables.instance(), plan));
         var folder = wanted.get().folder().toAbsolutePath();
         files = LevelFiles.ofCheckpoint(folder);
         if (wanted.get().origin() == Checkpoints.Origin.ANEW) {
             checkpoint = Optional.of(CheckpointFolder.create(folder));
             files.delete();
-            saved = 0;
-        } else {
-            var manifest = CheckpointFolder.read(folder);
-            Subject.requireSame(manifest.subject(), subject);
-            if (!files.exist()) {
-                throw new CheckpointException(
-                        "this search was not saved on a cluster, and does not go on there: folder="
-                                + folder);
-            }
-            checkpoint = Optional.of(CheckpointFolder.reopen(folder));
-            saved = manifest.position().depth();
+            return;
         }
+        var manifest = CheckpointFolder.read(folder);
+        if (!isOfCluster(manifest)) {
+            throw new CheckpointException(
+                    "this search was not saved on a cluster: folder=%s. Resume it without a cluster."
+                            .formatted(folder));
+        }
+        checkpoint = Optional.of(CheckpointFolder.reopen(folder));
+        try {
+            resume(manifest);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /// True for a cluster search, which has no journal.
+    static boolean isOfCluster(Manifest manifest) {
+        return manifest.position().journalBytes() == 0;
+    }
+
+    private void resume(Manifest manifest) {
+        var name = manifest.subject().get(FOLDER);
+        if (name != null && !files.folder().endsWith(name)) {
+            files = files.alternate();
+        }
+        if (Subject.needsRecheck(manifest.subject(), subject) || !matches(manifest)) {
+            recheckDepth = manifest.position().depth();
+            checksum = 0;
+            files = files.alternate();
+            files.delete();
+        } else {
+            saved = manifest.position().depth();
+            files.alternate().delete();
+        }
+    }
+
+    /// False if the files are intact but not those that the manifest was written for.
+    ///
+    /// @throws CheckpointException if a file is damaged
+    private boolean matches(Manifest manifest) {
+        int partitions = read(1).partitions();
+        int depth = manifest.position().depth();
+        var total = "";
+        for (int level = 1; level <= depth; level++) {
+            files.verify(level, partitions, level == depth);
+            if (level == depth) {
+                total = totalChecksum(level, partitions);
+            }
+            checksum += files.checksum(level, partitions, false);
+        }
+        return total.equals(manifest.subject().get(CHECKSUM));
+    }
+
+    private String totalChecksum(int lastLevel, int partitions) {
+        return Long.toHexString(checksum + files.checksum(lastLevel, partitions, true));
     }
 
     private static LevelFiles temporary() {
@@ -87,15 +143,34 @@ final class LevelStore implements AutoCloseable {
     /// Says that a level is finished; a search that goes on begins after it.
     void finish(int level, FinishedLevel summary) {
         files.finish(level, coding.write(summary.withoutValues()));
-        checkpoint.ifPresent(folder -> save(folder, level));
+        checkpoint.ifPresent(folder -> save(folder, level, summary));
         if (level > 1) {
             files.forgetStates(level - 1, summary.partitions());
         }
     }
 
-    private void save(CheckpointFolder folder, int level) {
+    private void save(CheckpointFolder folder, int level, FinishedLevel summary) {
+        long expected = level <= recheckDepth ? files.alternate().count(level) : summary.found();
+        if (summary.found() != expected) {
+            throw Subject.changed(
+                    "level %d has %d states, but its saved files have %d"
+                            .formatted(level, summary.found(), expected));
+        }
+        subject.put(FOLDER, String.valueOf(files.folder().getFileName()));
+        subject.put(CHECKSUM, totalChecksum(level, summary.partitions()));
+        checksum += files.checksum(level, summary.partitions(), false);
+        if (level >= recheckDepth) {
+            writeManifest(folder, level);
+        }
+        if (level == recheckDepth) {
+            recheckDepth = 0;
+            files.alternate().delete();
+        }
+    }
+
+    private void writeManifest(CheckpointFolder folder, int level) {
         var position = new Manifest.Position(0, 0, 0, 0, new Manifest.Level(0, 0, 0), level);
-        var counts = new Manifest.Counts(0, 0, 0, 0, 0, NONE, NONE, NONE, NONE, NONE);
+        var counts = new Manifest.Counts(0, 0, 0, 0, 0, NONE, NONE, NONE, NONE, NONE, 0);
         try {
             folder.write(new Manifest(subject, wanted.orElseThrow().request(), position, counts));
         } catch (IOException e) {

@@ -88,6 +88,7 @@ final class RowCounts {
         Arrays.setAll(fresh, before.fresh()::get);
         asked = Optional.of(before.asked());
         leftOutBefore = before.leftOut();
+        stopped = before.stopped();
     }
 
     /// How many tuples each claim was asked about before the search was brought back.

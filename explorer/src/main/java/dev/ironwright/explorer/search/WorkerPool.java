@@ -79,6 +79,11 @@ public final class WorkerPool implements AutoCloseable {
         return await(start(task), tick);
     }
 
+    /// Runs a task without a result on one of the threads and waits for it.
+    void run(Runnable task, Runnable tick) {
+        var _ = call(Executors.callable(task), tick);
+    }
+
     /// Waits for a task; calls `tick` every tenth of a second meanwhile.
     ///
     /// @throws MistakeException when a step has not returned within the plan's time

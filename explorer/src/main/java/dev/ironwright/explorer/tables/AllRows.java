@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// The rows of hosts, by what clocks show, and those of the environment where it may do something.
 public final class AllRows {
@@ -84,14 +85,19 @@ public final class AllRows {
         return byTick.stream().flatMap(each -> each.deliveries().receiving(host).stream()).toList();
     }
 
-    /// Finds out again what a journal tells, which knows of no environment.
-    void ask(Journal.Entry entry) {
-        new RowRebuilder(tables, anytime, list).ask(entry);
+    /// The rows of faults and clocks, for a model that has them.
+    EnvironmentRows environment() {
+        return Objects.requireNonNull(environment);
     }
 
-    /// The name of an action over an inbox.
-    String inboxAction(int reader) {
-        return anytime.inboxAction(reader);
+    /// Replays a journal entry.
+    void ask(Journal.Entry entry) {
+        new RowRebuilder(tables, byTick.get(entry.tick() + 1), list).ask(entry);
+    }
+
+    /// The name of the inbox action that a journal entry refers to.
+    String inboxAction(Journal.Entry entry) {
+        return byTick.get(entry.tick() + 1).inboxAction(entry.a());
     }
 
     int size() {

@@ -9,6 +9,7 @@ import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.explorer.rows.RowSource;
+import dev.ironwright.explorer.tables.Journal.Question;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
@@ -141,19 +142,28 @@ final class EnvironmentRows {
         return loses || id == FREE || !environments.at(id).connects(channel.from(), channel.to());
     }
 
-    private Row buildAlone(int id) {
+    Row buildAlone(int id) {
         synchronized (tables) {
+            var known = list.found(alone, id, 0);
+            if (known != null) {
+                return known;
+            }
             var row = builder(-1, -1);
             for (var next : environments.after(environments.value(id))) {
                 int after = environments.id(next.after());
                 row.add(Row.Target.of(-1, -1, after), change(id, after), event(next.step()));
             }
-            return list.put(alone, id, 0, row);
+            var built = list.put(alone, id, 0, row);
+            return ofHosts.getFirst().told(Question.ENVIRONMENT, id, 0, 0, built);
         }
     }
 
-    private Row buildCrash(int host, int state, int id) {
+    Row buildCrash(int host, int state, int id) {
         synchronized (tables) {
+            var known = list.found(crashRows.get(host), state, id);
+            if (known != null) {
+                return known;
+            }
             var row = builder(host, -1);
             var name = instance.hosts().get(host);
             var states = tables.states(host);
@@ -164,12 +174,17 @@ final class EnvironmentRows {
                     Row.Target.of(next, -1, after),
                     states.word(next) - states.word(state) + change(id, after),
                     event(new Step.Crash(name)));
-            return list.put(crashRows.get(host), state, id, row);
+            var built = list.put(crashRows.get(host), state, id, row);
+            return ofHosts.getFirst().told(Question.CRASH, host, state, id, built);
         }
     }
 
-    private Row buildDisturbed(Channel channel, int content, int id) {
+    Row buildDisturbed(Channel channel, int content, int id) {
         synchronized (tables) {
+            var known = list.found(channel.disturbed(), content, id + 1);
+            if (known != null) {
+                return known;
+            }
             var row = builder(-1, channel.slot());
             var packets = channel.content(content);
             var network = instance.setup().network();
@@ -178,7 +193,9 @@ final class EnvironmentRows {
                     disturb(row, channel, content, place, id);
                 }
             }
-            return list.put(channel.disturbed(), content, id + 1, row);
+            var built = list.put(channel.disturbed(), content, id + 1, row);
+            return ofHosts.getFirst()
+                    .told(Question.CHANNEL_FAULTS, channel.slot(), content, id, built);
         }
     }
 

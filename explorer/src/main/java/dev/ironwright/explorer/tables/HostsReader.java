@@ -72,7 +72,8 @@ final class HostsReader {
         return id;
     }
 
-    private int longer(int id, int next) {
+    /// Returns the id of a sequence of states with one more appended.
+    int longer(int id, int next) {
         synchronized (tables) {
             int known = longer.get(id, next);
             if (known != PairMap.ABSENT) {
@@ -85,6 +86,7 @@ final class HostsReader {
                             .add(next)
                             .build());
             longer.put(id, next, all.size() - 1);
+            tables.journal().found(Journal.Question.HOST_STATES, action, id, next, all.size() - 1);
             return all.size() - 1;
         }
     }

@@ -49,7 +49,9 @@ public final class InboxActions {
                 int place = all.size();
                 var reads = filter(bound, reading);
                 var type = bound.type().message().orElseThrow();
-                var reader = new InboxReader(tables, host, type, reads, tables.journal(), place);
+                var reader =
+                        new InboxReader(
+                                tables, host, type, reads, tables.journal().at(tick), place);
                 all.add(new InboxAction(place, i, host, reader, new RowMap()));
             }
         }

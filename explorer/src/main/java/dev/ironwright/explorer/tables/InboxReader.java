@@ -41,7 +41,7 @@ public final class InboxReader {
     private final List<ImmutableIntArray> kinds = new ArrayList<>();
     private final List<int[]> foldViews = new ArrayList<>();
 
-    private final Journal journal;
+    private final Journal.Recorder journal;
     private final int place;
     private volatile Sights sights = new Sights(-1, new Sight[0], new Sight[0]);
 
@@ -86,7 +86,7 @@ public final class InboxReader {
     ///
     /// @param host the place of the host whose inbox it is, or -1 for the packets to any host
     public InboxReader(Tables tables, int host, Class<?> type) {
-        this(tables, host, type, type::isInstance, new Journal(), -1);
+        this(tables, host, type, type::isInstance, (_, _, _, _, _) -> {}, -1);
     }
 
     /// One whose inboxes are told in a journal.
@@ -98,7 +98,7 @@ public final class InboxReader {
             int host,
             Class<?> type,
             Predicate<Message> reads,
-            Journal journal,
+            Journal.Recorder journal,
             int place) {
         this.tables = tables;
         this.type = type;

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.primitives.ImmutableLongArray;
 
+import dev.ironwright.explorer.environment.Ticks;
 import dev.ironwright.explorer.rows.LocalCell;
 
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.List;
 /// values, so that a model that answers differently is noticed. Callers hold the lock of the tables.
 public final class Journal {
 
-    /// What is found out.
+    /// The kinds of entry. Checkpoints store the ordinals, so add new kinds at the end.
     enum Question {
         /// The initial states.
         INITIAL,
@@ -47,19 +48,39 @@ public final class Journal {
         /// Whether what was reached is like its images.
         LIKENESS,
         /// The row of the states of two hosts that act together.
-        PAIR
+        PAIR,
+        /// The row of the environment alone: restarts, partitions and ticks.
+        ENVIRONMENT,
+        /// The row of a host's crash.
+        CRASH,
+        /// The row of the drops and duplications in a channel.
+        CHANNEL_FAULTS,
+        /// The id of a sequence of host states, extended by one host.
+        HOST_STATES,
+        /// The row of the shared variables and the states of all hosts of a role.
+        HOSTS
     }
 
     /// A question, and what came out.
     ///
     /// @param answers a word for each cell that was asked, then one for the result
-    record Entry(Question question, int a, int b, int c, ImmutableLongArray answers) {
+    /// @param tick the clock value that the actions read, or [Ticks#ANY]
+    record Entry(Question question, int tick, int a, int b, int c, ImmutableLongArray answers) {
 
         /// How many words it takes.
         int length() {
-            return 2 + answers.length();
+            return (tick == Ticks.ANY ? 2 : 3) + answers.length();
         }
     }
+
+    /// Records entries for one clock value.
+    @FunctionalInterface
+    interface Recorder {
+        void found(Question question, int a, int b, int c, long result);
+    }
+
+    /// Marks an entry that ends with an extra word, its tick.
+    private static final long TIMED = Long.MIN_VALUE;
 
     private static final Question[] QUESTIONS = Question.values();
     private static final int QUESTION_SHIFT = 56;
@@ -151,8 +172,17 @@ public final class Journal {
     ///
     /// @param a what it is about, such as the place of a host; so are the others
     /// @param result a word for what came out
-    @SuppressWarnings("EnumOrdinal") // written and read by one version, which the manifest names
     void found(Question question, int a, int b, int c, long result) {
+        append(question, Ticks.ANY, a, b, c, result);
+    }
+
+    /// Returns a recorder for the actions that read this clock value.
+    Recorder at(int tick) {
+        return (question, a, b, c, result) -> append(question, tick, a, b, c, result);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the format
+    private void append(Question question, int tick, int a, int b, int c, long result) {
         if (!on || whole) {
             return;
         }
@@ -160,14 +190,18 @@ public final class Journal {
             cells.clear();
         }
         answer(result);
-        reserve(2 + answered);
+        reserve(3 + answered);
         words[size++] =
-                (long) question.ordinal() << QUESTION_SHIFT
+                (tick == Ticks.ANY ? 0 : TIMED)
+                        | (long) question.ordinal() << QUESTION_SHIFT
                         | (long) answered << COUNT_SHIFT
                         | a & 0xFFFFFFFFL;
         words[size++] = (long) b << Integer.SIZE | c & 0xFFFFFFFFL;
         System.arraycopy(answers, 0, words, size, answered);
         size += answered;
+        if (tick != Ticks.ANY) {
+            words[size++] = tick;
+        }
         answered = 0;
     }
 
@@ -191,7 +225,8 @@ public final class Journal {
         long rest = drained.get(at + 1);
         int count = (int) (head >>> COUNT_SHIFT) & COUNT_MASK;
         return new Entry(
-                QUESTIONS[(int) (head >>> QUESTION_SHIFT)],
+                QUESTIONS[(int) ((head & ~TIMED) >>> QUESTION_SHIFT)],
+                (head & TIMED) == 0 ? Ticks.ANY : (int) drained.get(at + 2 + count),
                 (int) head,
                 (int) (rest >> Integer.SIZE),
                 (int) rest,

@@ -3,10 +3,13 @@ package dev.ironwright.explorer.tables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.CheckpointException;
+import dev.ironwright.explorer.checkpoint.Subject;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.tables.Journal.Entry;
 import dev.ironwright.protocols.model.Labels;
 import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.NoSuchElementException;
 
 /// Fills tables again from a [Journal], and notices where the model answers differently.
 final class JournalReplay {
@@ -35,7 +38,7 @@ final class JournalReplay {
             ask(entry);
             var found = tables.journal().drain();
             if (!found.equals(expected)) {
-                throw changed(entry, found);
+                throw Subject.changed(difference(entry, found));
             }
             at += entry.length();
         }
@@ -47,7 +50,20 @@ final class JournalReplay {
                 case INITIAL -> tables.initial();
                 case SENT -> transitions.sending(tables.channelAt(entry.a()), entry.b(), entry.c());
                 case GHOST -> ghosts.after(entry.a(), ghosts.event(entry.b()));
-                case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, SEEN, FOLDED -> rows.ask(entry);
+                case OWN,
+                        CHANNEL,
+                        INBOX,
+                        PAIR,
+                        SHARING,
+                        ALONE,
+                        SEEN,
+                        FOLDED,
+                        ENVIRONMENT,
+                        CRASH,
+                        CHANNEL_FAULTS,
+                        HOST_STATES,
+                        HOSTS ->
+                        rows.ask(entry);
                 case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE ->
                         tables.journal()
                                 .renaming(entry.a())
@@ -55,15 +71,10 @@ final class JournalReplay {
                 case LIKENESS -> tables.journal().askLikeness();
             }
         } catch (MistakeException e) {
-            throw CheckpointException.ofChange(
-                    "the model has changed since the checkpoint: " + e.mistake().what());
+            throw Subject.changed(e.mistake().what());
+        } catch (IndexOutOfBoundsException | NoSuchElementException _) {
+            throw Subject.changed("a saved step is no longer possible");
         }
-    }
-
-    private CheckpointException changed(Entry entry, ImmutableLongArray found) {
-        return CheckpointException.ofChange(
-                "the model has changed since the checkpoint: %s. Check it anew."
-                        .formatted(difference(entry, found)));
     }
 
     private String difference(Entry entry, ImmutableLongArray found) {
@@ -71,9 +82,14 @@ final class JournalReplay {
             case INITIAL -> "another initial state, or another order of them";
             case SENT -> "another network";
             case GHOST -> "the ghost variables after a step: ghost=" + ghosts.value(entry.a());
-            case SEEN, FOLDED -> "what an inbox reads: action=" + rows.inboxAction(entry.a());
+            case SEEN, FOLDED -> "what an inbox reads: action=" + rows.inboxAction(entry);
             case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE -> "what is interchangeable";
-            case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, LIKENESS -> cell(entry, found);
+            case ENVIRONMENT, CHANNEL_FAULTS -> "the faults or clocks differ";
+            case CRASH ->
+                    "a crash has a different result: host="
+                            + tables.instance().hosts().get(entry.a());
+            case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, HOST_STATES, HOSTS, LIKENESS ->
+                    cell(entry, found);
         };
     }
 

@@ -32,6 +32,12 @@ final class RowRebuilder {
             case ALONE -> rows.buildAlone(a);
             case SEEN -> rows.readers[a].reader().view(tables.channelAt(b), c);
             case FOLDED -> rows.readers[a].reader().computeFold(b, c);
+            case HOST_STATES -> tables.rowTable().hostsReader(a).longer(b, c);
+            case HOSTS -> rows.buildHosts(tables.rowTable().hostsReader(a), b, c);
+            case ENVIRONMENT -> tables.rowTable().environment().buildAlone(a);
+            case CRASH -> tables.rowTable().environment().buildCrash(a, b, c);
+            case CHANNEL_FAULTS ->
+                    tables.rowTable().environment().buildDisturbed(tables.channelAt(a), b, c);
             case INITIAL, SENT, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, LIKENESS ->
                     throw new IllegalArgumentException("no row: " + entry);
         }

@@ -318,7 +318,8 @@ final class Rows {
             var key = new LocalCell.Key(hostsReader.action(), -1, shared, states);
             var cell = cells.reached(key, tables.shared(shared), hostsReader.value(states));
             moves.add(row, new From(-1, -1, shared, 0), cell);
-            return list.put(hostsReader.rows(), shared, states, row);
+            var built = list.put(hostsReader.rows(), shared, states, row);
+            return told(Question.HOSTS, hostsReader.action(), shared, states, built);
         }
     }
 
@@ -363,14 +364,14 @@ final class Rows {
     }
 
     /// Writes down that a row was built, unless it was before.
-    private Row told(Question question, int a, int b, int c, Row row) {
+    Row told(Question question, int a, int b, int c, Row row) {
         if (row.again) {
             tables.journal().skip();
-        } else if (tables.journal().isOn() && !tables.hasEnvironment()) {
+        } else if (tables.journal().isOn()) {
             if (tables.hasGhost()) {
                 tables.ghosts().remember(row.events);
             }
-            tables.journal().found(question, a, b, c, row.word());
+            tables.journal().at(tick).found(question, a, b, c, row.word());
         }
         return row;
     }

@@ -115,6 +115,7 @@ final class CheckCommand implements Command {
         var ready = run.ready;
         var kept = ScenarioFile.of(run.given);
         request.expectation().ifPresent(e -> e.checkAgainst(ready.loaded().model()));
+        Resumption.announceRecheck(ready.instance(), request.plan(), console);
         var output = output(run.given, console, request.trace());
         output.begin(ready, request);
         request.discardForced(run.given);

@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
-import dev.ironwright.explorer.checkpoint.Subject;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
 
@@ -60,15 +59,10 @@ final class ResumeCommand implements Command {
         }
         var request = CheckRequest.of(asked);
         var goingOn = request.resuming(folder, words, asked);
-        if (Library.builtIn().entry(nameOf(words.getFirst())).isEmpty()) {
-            return CheckCommand.run(goingOn, asked, console);
-        }
         try {
-            var ready = request.choice().load();
-            Subject.requireSame(saved.subject(), Subject.of(ready.instance(), goingOn.plan()));
             return CheckCommand.run(goingOn, asked, console);
         } catch (CheckpointException e) {
-            if (!e.isOfChange()) {
+            if (!e.isOfChange() || Library.builtIn().entry(nameOf(words.getFirst())).isEmpty()) {
                 throw e;
             }
             console.note(

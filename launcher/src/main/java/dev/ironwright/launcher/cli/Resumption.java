@@ -1,10 +1,16 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.explorer.Checkpoints;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.explorer.checkpoint.Subject;
 import dev.ironwright.invariants.options.SavedRequest;
+import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
 import java.nio.file.Files;
@@ -39,6 +45,24 @@ final class Resumption {
                     }
                 });
         return words;
+    }
+
+    /// Tells the user when a resumed search starts with a recheck, which can take long.
+    ///
+    /// @throws dev.ironwright.explorer.CheckpointException if the checkpoint is of another search
+    static void announceRecheck(Instance instance, Plan plan, Console console) {
+        var saved =
+                plan.storage()
+                        .checkpoints()
+                        .filter(it -> it.origin() == Checkpoints.Origin.SAVED)
+                        .map(it -> CheckpointFolder.read(it.folder()).subject());
+        if (saved.isPresent() && Subject.needsRecheck(saved.get(), Subject.of(instance, plan))) {
+            console.note(
+                    "Rechecking the saved states, because the model or Ironwright may have"
+                            + " changed.");
+            console.note(
+                    "This can take as long as the saved search did, and counts toward --max-time.");
+        }
     }
 
     private static String whole(String file) {

@@ -1,0 +1,211 @@
+package dev.ironwright.explorer.search;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.checkpoint.Manifest;
+import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.store.Chunk;
+import dev.ironwright.explorer.store.ChunkLog;
+import dev.ironwright.explorer.store.FingerprintSet;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.CutException;
+import dev.ironwright.explorer.tables.Tables;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/// Verifies that the current model yields the states and findings of a local checkpoint.
+///
+/// Expands every state that the saved search had expanded, and evaluates all claims. This
+/// fills the visited set, which must be empty at the start, and writes nothing to disk.
+final class CheckpointRecheck implements StateSink {
+
+    private final Tables tables;
+    private final Monitor monitor;
+    private final Plan plan;
+    private final StateReduction reduction;
+    private final FingerprintSet seen;
+    private final ChunkLog log;
+    private final Findings findings;
+
+    /// The hashes of the reached states minus those of the saved states.
+    private final LongAdder balance = new LongAdder();
+
+    CheckpointRecheck(
+            Tables tables,
+            Monitor monitor,
+            Plan plan,
+            StateReduction reduction,
+            FingerprintSet seen,
+            ChunkLog log) {
+        this.tables = tables;
+        this.monitor = monitor;
+        this.plan = plan;
+        this.reduction = reduction;
+        this.seen = seen;
+        this.log = log;
+        findings = newFindings();
+    }
+
+    private Findings newFindings() {
+        return new Findings(monitor.goalNames().size(), plan.keepsGoing());
+    }
+
+    /// @throws dev.ironwright.explorer.CheckpointException if the results differ
+    /// @throws CutException if `proceed` returns false
+    void run(
+            Manifest saved,
+            List<int[]> initial,
+            WorkerPool pool,
+            BooleanSupplier proceed,
+            Runnable tick) {
+        pool.run(() -> enter(initial), tick);
+        var chunks = new Frontier(log, 0, log.chunks());
+        int expanded = saved.position().level().next();
+        var tasks =
+                IntStream.range(0, plan.workers())
+                        .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, proceed)))
+                        .toList();
+        var workers = tasks.stream().map(task -> pool.await(task, tick)).toList();
+        findings.failure()
+                .ifPresent(failure -> {
+                    throw Subject.changed(failure.mistake().what());
+                });
+        if (!chunks.exhausted()) {
+            throw new CutException();
+        }
+        pool.run(() -> compare(saved.counts(), workers), tick);
+    }
+
+    private void enter(List<int[]> initial) {
+        reduction.begin(initial);
+        var filter = new InitialStateFilter(tables, monitor, findings, new RowCounts(tables));
+        for (int i = 0; i < initial.size(); i++) {
+            var state = reduction.representative(initial.get(i));
+            long key = reduction.word(state, tables);
+            if (seen.add(key) && filter.admits(state, i)) {
+                filter.watch(state, add(key, 0, state, tables.slots()));
+            }
+        }
+    }
+
+    private Worker expand(Frontier chunks, int expanded, BooleanSupplier proceed) {
+        var worker = worker(findings);
+        var state = new int[tables.width()];
+        for (var chunk = chunks.take(); chunk != null; chunk = chunks.take()) {
+            for (int i = 0; i < chunk.size(); i++) {
+                chunk.get(i, state, tables.slots());
+                balance.add(-hash(reduction.word(state, tables)));
+            }
+            if (chunk.number() < expanded) {
+                worker.expand(chunk);
+            }
+            if (!proceed.getAsBoolean() || findings.failure().isPresent()) {
+                break;
+            }
+        }
+        return worker;
+    }
+
+    private Worker worker(Findings into) {
+        var worker = reduction.worker(monitor, seen, into, plan.deadlock());
+        worker.expandOthers();
+        worker.out = this;
+        return worker;
+    }
+
+    private void compare(Manifest.Counts counts, List<Worker> workers) {
+        reduction.verify();
+        var saved = newFindings();
+        require(counts.found().length() >= saved.saved().length(), "the goals differ");
+        require((counts.found().length() - saved.saved().length()) % 3 == 0, "the goals differ");
+        saved.restore(counts.found());
+        boolean sameStates = balance.sum() == 0;
+        compare(saved);
+        require(
+                sameStates
+                        && workers.stream().mapToLong(Worker::generated).sum() == counts.generated()
+                        && workers.stream().mapToLong(it -> it.tally().stopped()).sum()
+                                == counts.stopped(),
+                "the reachable states or their steps differ");
+    }
+
+    /// The saved findings are kept, so each must still be true of the state that it names.
+    private void compare(Findings saved) {
+        var claims = tables.instance().model().claims();
+        for (var broken : findings.broken()) {
+            require(
+                    saved.broken().stream().anyMatch(it -> it.claim() == broken.claim()),
+                    "claim %s is violated within the saved states"
+                            .formatted(claims.get(broken.claim()).name()));
+        }
+        for (var broken : saved.broken()) {
+            require(
+                    isReproduced(broken),
+                    "the saved violation of %s was not reproduced"
+                            .formatted(claims.get(broken.claim()).name()));
+        }
+        require(
+                saved.stuck()
+                        .map(it -> findingsFrom(it).stuck().isPresent())
+                        .orElse(findings.stuck().isEmpty()),
+                "the deadlocks among the saved states differ");
+        for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
+            require(
+                    saved.met(goal) ? meets(saved.goalState(goal), goal) : !findings.met(goal),
+                    "goal %s is reached in different states"
+                            .formatted(monitor.goalNames().get(goal)));
+        }
+    }
+
+    private boolean meets(long number, int goal) {
+        return monitor.meets(goal, Arrival.at(state(number)));
+    }
+
+    private boolean isReproduced(Findings.Broken broken) {
+        if (broken.state() >= 0 && broken.ordinal() < 0) {
+            return monitor.breaks(broken.claim(), Arrival.at(state(broken.state())));
+        }
+        return findings.broken().contains(broken)
+                || (broken.state() >= 0 && findingsFrom(broken.state()).broken().contains(broken));
+    }
+
+    private Findings findingsFrom(long number) {
+        var found = newFindings();
+        var state = state(number);
+        worker(found).expand(state, reduction.word(state, tables), number, this);
+        return found;
+    }
+
+    private int[] state(long number) {
+        var state = new int[tables.width()];
+        Objects.requireNonNull(log.take((int) (number / Chunk.CAPACITY)))
+                .get((int) (number % Chunk.CAPACITY), state, tables.slots());
+        return state;
+    }
+
+    private static void require(boolean condition, String difference) {
+        if (!condition) {
+            throw Subject.changed(difference);
+        }
+    }
+
+    /// The keys of an exact search are not random, and may be zero.
+    private static long hash(long key) {
+        return StableHash.mix(key) | 1;
+    }
+
+    @Override
+    public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+        balance.add(hash(fingerprint));
+        return 0;
+    }
+
+    @Override
+    public void reachedFrom(long from, int ordinal) {
+        // The log already has the predecessors.
+    }
+}
