@@ -179,7 +179,7 @@ public final class TraceFiles {
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "The trace names no model: file=" + file));
-        var loaded = opener.open(spec);
+        var loaded = opener.open(spec, stored.classPath());
         var instance = loaded.model().within(stored.settings(), stored.foundOver());
         if (!(new Replay(instance).follow(stored.story())
                 instanceof Replay.Answer.Accepted(var trace))) {

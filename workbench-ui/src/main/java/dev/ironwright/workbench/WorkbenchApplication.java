@@ -1,5 +1,6 @@
 package dev.ironwright.workbench;
 
+import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 
 import dev.ironwright.workbench.controls.Panes;
@@ -22,9 +23,11 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -59,7 +62,7 @@ public final class WorkbenchApplication extends Application {
                 .scaleProperty()
                 .subscribe(now -> settings.put(SCALE, String.valueOf(now.doubleValue())));
         var threads = new Threads(pool, Platform::runLater, notices::fault);
-        var model = new WorkbenchViewModel(Services.real(), settings, threads, notices);
+        var model = new WorkbenchViewModel(Services.real(classPath()), settings, threads, notices);
         var choosers = new WindowChoosers(stage, getHostServices()::showDocument);
         var workbench = new Workbench(model, choosers, appearance);
         var scene = new Scene(workbench.root());
@@ -78,6 +81,18 @@ public final class WorkbenchApplication extends Application {
         var root = workbench.root();
         // What is not in the first frame would delay it.
         Panes.afterLayout(root, () -> Panes.afterLayout(root, () -> drawn(stage, model, settings)));
+    }
+
+    private List<Path> classPath() {
+        var value =
+                getParameters() == null
+                        ? ""
+                        : getParameters().getNamed().getOrDefault("class-path", "");
+        return Splitter.on(File.pathSeparatorChar)
+                .omitEmptyStrings()
+                .splitToStream(value)
+                .map(Path::of)
+                .toList();
     }
 
     private void drawn(Stage stage, WorkbenchViewModel model, Settings settings) {

@@ -19,6 +19,8 @@ import dev.ironwright.protocols.model.BoundsType;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -33,13 +35,15 @@ import java.util.stream.Collectors;
 /// @param settings the bounds it was found with, as written on the command line
 /// @param network the label of the network, when the file says it
 /// @param verdict the verdict that it shows, such as `violated MutualExclusion`
+/// @param classPath those of the model's libraries that exist on this machine
 public record ItfFile(
         TraceTree story,
         Optional<Integer> loop,
         Optional<String> model,
         Map<String, String> settings,
         Optional<String> network,
-        Optional<String> verdict) {
+        Optional<String> verdict,
+        List<Path> classPath) {
 
     /// Reads a trace.
     ///
@@ -56,7 +60,18 @@ public record ItfFile(
                         .map(name -> string(meta, "variant").map(v -> name + ":" + v).orElse(name)),
                 settings(meta.get("bounds")),
                 string(meta, "network"),
-                string(meta, "verdict").map(verdict -> verdict + property));
+                string(meta, "verdict").map(verdict -> verdict + property),
+                paths(meta));
+    }
+
+    private static List<Path> paths(JsonObject meta) {
+        return present(meta.get("classPath")).stream()
+                .flatMap(entries -> ItfValues.array(entries).asList().stream())
+                .filter(JsonElement::isJsonPrimitive)
+                .map(entry -> new File(entry.getAsString()))
+                .filter(File::exists)
+                .map(File::toPath)
+                .toList();
     }
 
     /// The network that it was found with, when the file says it.

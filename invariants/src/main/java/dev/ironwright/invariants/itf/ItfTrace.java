@@ -84,6 +84,11 @@ public final class ItfTrace {
         meta.addProperty("version", Version.NUMBER);
         meta.addProperty("model", origin.model());
         meta.add("variant", orNull(origin.variant()));
+        if (!origin.classPath().isEmpty()) {
+            var entries = new JsonArray();
+            origin.classPath().forEach(entry -> entries.add(entry.toString()));
+            meta.add("classPath", entries);
+        }
         meta.add("bounds", bounds(origin.bounds()));
         meta.addProperty("network", origin.network().label());
         meta.addProperty("verdict", origin.verdict());

@@ -3,9 +3,12 @@ package dev.ironwright.invariants.itf;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Instance;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,13 +18,26 @@ import java.util.Optional;
 /// @param bounds every bound with its value, typed
 /// @param verdict the label of the verdict that it shows, such as `violated`
 /// @param property the claim that it violates
+/// @param classPath the libraries with which the model was loaded
 public record Origin(
         String model,
         Optional<String> variant,
         Map<String, Object> bounds,
         Network network,
         String verdict,
-        Optional<String> property) {
+        Optional<String> property,
+        List<Path> classPath) {
+
+    /// The origin of a trace whose model uses no libraries.
+    public Origin(
+            String model,
+            Optional<String> variant,
+            Map<String, Object> bounds,
+            Network network,
+            String verdict,
+            Optional<String> property) {
+        this(model, variant, bounds, network, verdict, property, List.of());
+    }
 
     /// The origin of an execution of this model.
     ///
@@ -39,7 +55,8 @@ public record Origin(
                 ModelWords.bounds(instance),
                 instance.setup().network(),
                 verdict,
-                property);
+                property,
+                Loader.classPath(loaded.model()));
     }
 
     private static String withoutVariant(String spec, String variant) {

@@ -87,7 +87,7 @@ public final class MutantRunner {
 
     private MutantOutcome fate(Mutant mutant, Control control) {
         try {
-            return explored(Loader.compile(mutant.sources()), control);
+            return explored(Loader.recompile(model.model(), mutant.sources()), control);
         } catch (LoadException e) {
             var first = e.diagnostics().stream().findFirst();
             return new MutantOutcome.Uncompilable(

@@ -149,6 +149,9 @@ public final class Commands {
     private static CommandSpec described(String name, Command command) {
         var spec = command.spec().name("ironwright " + name);
         spec.usageMessage().width(100).synopsisHeading("").abbreviateSynopsis(true);
+        if (ClassPathOption.COMMANDS.contains(name)) {
+            spec.addOption(ClassPathOption.spec());
+        }
         spec.addOption(
                 OptionSpec.builder("-h", "--help")
                         .usageHelp(true)

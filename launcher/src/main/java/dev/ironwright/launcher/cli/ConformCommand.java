@@ -115,7 +115,8 @@ final class ConformCommand implements Command {
                         options.settings("--set"),
                         logs.settings(),
                         List.of(),
-                        options.network("--network"));
+                        options.network("--network"),
+                        ClassPathOption.of(options));
         var loaded = choice.loaded();
         if (options.has("--app")) {
             var cache = GeneratedServers.cache(console.around().environment());
@@ -130,7 +131,13 @@ final class ConformCommand implements Command {
             return ready;
         }
         settings.putAll(counts);
-        return new ModelChoice(choice.spec(), settings, Map.of(), List.of(), choice.network())
+        return new ModelChoice(
+                        choice.spec(),
+                        settings,
+                        Map.of(),
+                        List.of(),
+                        choice.network(),
+                        choice.classPath())
                 .load(loaded);
     }
 

@@ -72,7 +72,8 @@ record InductRequest(
                         options.settings("--set"),
                         Map.of(),
                         List.of(),
-                        options.network("--network"));
+                        options.network("--network"),
+                        ClassPathOption.of(options));
         return new InductRequest(
                 choice,
                 options.all("--invariant"),

@@ -4,9 +4,11 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ListJson;
 import dev.ironwright.launcher.text.ListText;
 import dev.ironwright.protocols.loader.Library;
+import dev.ironwright.protocols.loader.Loader;
 
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /// `list`: the built-in protocols.
@@ -15,14 +17,30 @@ final class ListCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                "Lists the built-in protocols with their bounds, claims, seeded bugs and"
-                        + " configurations.",
-                List.of(Options.format()),
-                List.of("list", "list --format json"));
+                        "Lists the built-in protocols with their bounds, claims, seeded bugs and"
+                                + " configurations.",
+                        List.of(Options.format()),
+                        List.of("list", "list --format json", "list src/main/java"))
+                .addPositional(
+                        Options.parameter(
+                                0,
+                                "0..1",
+                                "DIR",
+                                "lists the protocols in this source folder instead"));
     }
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
+        if (options.parameter(0).isPresent()) {
+            var found =
+                    Loader.discover(
+                            Path.of(options.parameter(0).get()), ClassPathOption.of(options));
+            switch (options.format()) {
+                case TEXT -> found.forEach(console::say);
+                default -> console.say(ListJson.ofFolder(found).toString());
+            }
+            return ExitCode.OK;
+        }
         var entries = Library.builtIn().entries();
         switch (options.format()) {
             case TEXT -> console.say(new ListText(console.ink()).lines(entries));

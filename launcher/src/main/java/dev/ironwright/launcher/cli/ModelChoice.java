@@ -17,6 +17,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ record ModelChoice(
         Map<String, String> settings,
         Map<String, String> suggested,
         List<String> properties,
-        Optional<Network> network) {
+        Optional<Network> network,
+        List<Path> classPath) {
 
     /// The model at hand.
     record Ready(String spec, Loaded loaded, Instance instance) {
@@ -83,12 +85,13 @@ record ModelChoice(
                 options.settings("--set"),
                 Map.of(),
                 options.all("--property"),
-                options.network("--network"));
+                options.network("--network"),
+                ClassPathOption.of(options));
     }
 
     /// The same with these claims alone, or with all when there are none.
     ModelChoice about(List<String> claims) {
-        return new ModelChoice(spec, settings, suggested, claims, network);
+        return new ModelChoice(spec, settings, suggested, claims, network, classPath);
     }
 
     /// Loads it. The bounds of a seeded bug are those it is found with, unless given.
@@ -118,7 +121,7 @@ record ModelChoice(
 
     Loaded loaded() {
         try {
-            return Loader.load(spec);
+            return Loader.load(spec, classPath);
         } catch (MistakeException e) {
             throw Failure.mistaken(e, Loader.sources(spec)).asException();
         }

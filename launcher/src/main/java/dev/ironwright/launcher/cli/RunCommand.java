@@ -93,7 +93,15 @@ final class RunCommand implements Command {
             refuse(given, OF_BENCH, "needs --bench, as in --bench 10s");
         }
         var spec = given.parameter(0).orElseThrow();
-        var ready = new ModelChoice(spec, Map.of(), Map.of(), List.of(), Optional.empty()).load();
+        var ready =
+                new ModelChoice(
+                                spec,
+                                Map.of(),
+                                Map.of(),
+                                List.of(),
+                                Optional.empty(),
+                                ClassPathOption.of(given))
+                        .load();
         var cache = GeneratedServers.cache(console.around().environment());
         var generated = GeneratedServers.cached(ready.loaded(), cache);
         var application = given.text("--app").filter(name -> name.endsWith(".java"));

@@ -127,6 +127,8 @@ record ScenarioChoice(Scenario scenario, String model) {
         var settings = new LinkedHashMap<>(scenario.settings());
         settings.putAll(options.settings("--set"));
         var network = options.network("--network").or(scenario::network);
-        return new ModelChoice(model, settings, Map.of(), List.of(), network).load();
+        return new ModelChoice(
+                        model, settings, Map.of(), List.of(), network, ClassPathOption.of(options))
+                .load();
     }
 }

@@ -120,7 +120,8 @@ final class TraceCommand implements Command {
                 options.settings("--set"),
                 file.settings(),
                 List.of(),
-                options.network("--network").or(() -> file.foundOver()));
+                options.network("--network").or(() -> file.foundOver()),
+                options.has(ClassPathOption.NAME) ? ClassPathOption.of(options) : file.classPath());
     }
 
     private static ExitCode replay(

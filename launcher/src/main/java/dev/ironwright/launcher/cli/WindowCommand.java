@@ -50,6 +50,13 @@ final class WindowCommand implements Command {
                 Stream.of(
                                 options.parameter(0).stream(),
                                 options.parameter(1).stream(),
+                                options
+                                        .text(ClassPathOption.NAME)
+                                        .map(_ ->
+                                                ClassPathOption.NAME
+                                                        + "="
+                                                        + ClassPathOption.absolute(options))
+                                        .stream(),
                                 options.has(HUNT)
                                         ? Stream.of(HUNT + "=true")
                                         : Stream.<String>empty())

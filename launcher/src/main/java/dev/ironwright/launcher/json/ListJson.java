@@ -27,6 +27,15 @@ public final class ListJson {
         return json;
     }
 
+    /// The protocols of a folder, as `check` takes them.
+    public static JsonObject ofFolder(List<String> specs) {
+        var protocols = new JsonArray();
+        specs.forEach(protocols::add);
+        var json = new JsonObject();
+        json.add("protocols", protocols);
+        return json;
+    }
+
     private static JsonObject model(Library.Entry entry) {
         var model = Model.of(entry.type());
         var json = new JsonObject();

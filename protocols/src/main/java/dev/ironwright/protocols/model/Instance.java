@@ -66,6 +66,9 @@ public record Instance(
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Setup setup(Model model, Record bounds) {
         try {
+            if (model.protocol().isPresent()) {
+                return ((Protocol) model.protocol().get()).setup(bounds);
+            }
             var constructor = model.type().getDeclaredConstructor();
             constructor.setAccessible(true);
             return ((Protocol) constructor.newInstance()).setup(bounds);

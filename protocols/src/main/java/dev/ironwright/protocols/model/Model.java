@@ -33,13 +33,26 @@ import java.util.stream.Stream;
 /// @param claims sorted by name, but for those that say which steps a search takes
 /// @param limits which steps a search takes, sorted by name
 /// @param pictures how a state looks, sorted by name; no search asks them
+/// @param protocol the object whose `setup` is called; a default instance if empty
 public record Model(
         Class<? extends Protocol<?>> type,
         BoundsType bounds,
         List<ActionType> actions,
         List<ClaimType> claims,
         List<StepLimit> limits,
-        List<PictureType> pictures) {
+        List<PictureType> pictures,
+        Optional<Protocol<?>> protocol) {
+
+    /// A model that is set up by a default instance of its class.
+    public Model(
+            Class<? extends Protocol<?>> type,
+            BoundsType bounds,
+            List<ActionType> actions,
+            List<ClaimType> claims,
+            List<StepLimit> limits,
+            List<PictureType> pictures) {
+        this(type, bounds, actions, claims, limits, pictures, Optional.empty());
+    }
 
     /// A model without pictures.
     public Model(
@@ -126,11 +139,21 @@ public record Model(
     }
 
     /// The classes nested in a protocol and in the interfaces that it implements, at any depth; not
-    /// those of a specification that is nested in it.
+    /// those of a specification that is nested in it. Those of its superclasses count unless it
+    /// hides them.
     public static Stream<Class<?>> parts(Class<?> protocol) {
-        return Stream.concat(Stream.of(protocol), interfaces(protocol))
-                .flatMap(Model::nested)
-                .distinct();
+        var own =
+                Stream.concat(Stream.of(protocol), interfaces(protocol))
+                        .flatMap(Model::nested)
+                        .distinct()
+                        .toList();
+        var parent = protocol.getSuperclass();
+        if (parent == null || !Protocol.class.isAssignableFrom(parent)) {
+            return own.stream();
+        }
+        var names = own.stream().map(Class::getSimpleName).collect(Collectors.toSet());
+        return Stream.concat(
+                own.stream(), parts(parent).filter(each -> !names.contains(each.getSimpleName())));
     }
 
     private static Stream<Class<?>> interfaces(Class<?> type) {
@@ -172,6 +195,10 @@ public record Model(
 
     /// The name of the model that this class would be.
     public static String nameOf(Class<?> type) {
+        if (type.isAnonymousClass()) {
+            var parent = type.getSuperclass();
+            return nameOf(parent == null || parent == Object.class ? type.getNestHost() : parent);
+        }
         return CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, type.getSimpleName());
     }
 
@@ -190,6 +217,12 @@ public record Model(
     /// @throws MistakeException when the protocol is badly written
     public Instance within(Record bounds) {
         return Instance.of(this, bounds, Optional.empty());
+    }
+
+    /// The same model, set up by this instance of its class.
+    public Model using(Protocol<?> instance) {
+        return new Model(
+                type, bounds, actions, claims, limits, pictures, Optional.of(type.cast(instance)));
     }
 
     /// True of an action that is there for the search alone: it reads the bounds although the protocol
@@ -238,11 +271,17 @@ public record Model(
 
     private Model keeping(Predicate<ClaimType> wanted) {
         return new Model(
-                type, bounds, actions, claims.stream().filter(wanted).toList(), limits, pictures);
+                type,
+                bounds,
+                actions,
+                claims.stream().filter(wanted).toList(),
+                limits,
+                pictures,
+                protocol);
     }
 
     private Model limitedBy(List<StepLimit> fewer) {
-        return new Model(type, bounds, actions, claims, fewer, pictures);
+        return new Model(type, bounds, actions, claims, fewer, pictures, protocol);
     }
 
     private void checkThere(List<String> names) {

@@ -15,9 +15,9 @@ import dev.ironwright.invariants.liveness.Liveness;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /// What the window asks of the parts below it. Every call may take long: make it in the background.
@@ -45,6 +45,11 @@ public record Services(
         ///
         /// @throws dev.ironwright.protocols.loader.LoadException when it cannot
         Loaded open(String spec);
+
+        /// Opens the model of a stored trace, which names the libraries that it needs.
+        default Loaded open(String spec, List<Path> libraries) {
+            return open(spec);
+        }
     }
 
     /// Explores a protocol within bounds and decides all of its claims.
@@ -95,9 +100,14 @@ public record Services(
 
     /// The real ones.
     public static Services real() {
+        return real(List.of());
+    }
+
+    /// The real ones, for models that use these libraries.
+    public static Services real(List<Path> classPath) {
         return new Services(
                 () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),
-                Loader::load,
+                new ModelOpener(classPath),
                 Liveness::check,
                 (instance, state) -> new Stepper(instance).disabled(state),
                 Implementation::of,

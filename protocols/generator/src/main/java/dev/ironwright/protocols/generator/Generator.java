@@ -11,6 +11,7 @@ import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -79,6 +80,11 @@ public final class Generator {
                 return project;
             }
             if (!verbatim.addAll(blamed(project, errors))) {
+                if (!Loader.classPath(instance.model()).isEmpty()) {
+                    throw new GenerationException(
+                            "generated code cannot use libraries from --class-path: model=%s; add the sources that the actions and states need to the model's project"
+                                    .formatted(name));
+                }
                 throw new GenerationException(
                         "the generated code does not compile, which is a fault of the generator:"
                                 + " model=%s errors=%s".formatted(name, errors));

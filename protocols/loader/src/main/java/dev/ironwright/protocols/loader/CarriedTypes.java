@@ -106,7 +106,7 @@ final class CarriedTypes {
     }
 
     /// The classes that a type is made of; those of its variables are known where it is used.
-    private static Stream<Class<?>> mentioned(Type type) {
+    static Stream<Class<?>> mentioned(Type type) {
         return switch (type) {
             case Class<?> plain -> Stream.of(plain);
             case ParameterizedType generic ->

@@ -8,8 +8,10 @@ import org.jspecify.annotations.NullMarked;
 import org.pcollections.PCollection;
 
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,5 +45,12 @@ final class ClassPath {
                             .formatted(type.getName(), source.getLocation()),
                     e);
         }
+    }
+
+    /// The class files in a jar or folder, by binary name.
+    static Map<String, byte[]> classesIn(Path entry) {
+        return Files.isDirectory(entry)
+                ? Jar.classes(entry.resolve("."))
+                : Jar.inside(entry, Jar::classes);
     }
 }

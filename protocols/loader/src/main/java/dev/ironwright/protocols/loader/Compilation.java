@@ -49,15 +49,20 @@ record Compilation(
     ///
     /// @throws LoadException with every error when they do not compile
     static Compilation of(List<SourceFile> sources, List<Path> more) {
+        return of(sources, Libraries.ofProcess(more));
+    }
+
+    static Compilation of(List<SourceFile> sources, Libraries libraries) {
         var classPath = new ArrayList<>(ClassPath.ofModels());
-        classPath.addAll(more);
+        classPath.addAll(libraries.all());
         var compiler = new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY);
         var place = new Place(sources.stream().map(SourceFile::name).toList(), classPath);
         var compilation =
                 Optional.ofNullable(LATEST.getIfPresent(place))
                         .flatMap(before -> before.changed(sources, compiler))
                         .orElseGet(() -> of(sources, compiler));
-        if (compilation.warnings.isEmpty()) {
+        // A user's library may be rebuilt between two compilations.
+        if (compilation.warnings.isEmpty() && libraries.added().isEmpty()) {
             LATEST.put(place, compilation);
         }
         return compilation;

@@ -1,99 +1,94 @@
 package dev.ironwright.protocols.loader;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
+import com.google.common.collect.Maps;
+
+import dev.ironwright.protocols.model.Mistake;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// A model that was compiled and not yet looked at.
+/// A model that was compiled and not yet scanned for errors.
 ///
 /// @param sources with the variant applied
-/// @param warnings what the compiler said, and what was left out
+/// @param warnings from the compiler, and about files that were left out
+/// @param helpers the names of the classes in helper files; see [ModelFiles#isHelper]
 record CompiledModel(
         List<SourceFile> sources,
         ModelClasses classes,
         List<Diagnostic> warnings,
-        Optional<Variant> variant) {
+        Optional<Variant> variant,
+        Set<String> helpers) {
 
+    /// Compiles exactly these sources.
+    ///
     /// @param where the file or folder that is the model, by which one of several protocols is chosen
-    /// @param besides classes that it may use
     static CompiledModel of(
             String where,
             List<SourceFile> sources,
-            List<Path> besides,
+            Libraries libraries,
             Optional<VariantPatch> patch) {
         var changed = patch.map(it -> it.applyTo(sources)).orElse(sources);
-        var compilation = Compilation.of(changed, besides);
+        var compilation = Compilation.of(changed, libraries);
         return new CompiledModel(
                 changed,
-                ModelClasses.of(compilation.classes(), where),
+                ModelClasses.of(compilation.classes(), where, libraries.added()),
                 compilation.warnings(),
-                patch.map(VariantPatch::variant));
+                patch.map(VariantPatch::variant),
+                Set.of());
     }
 
-    /// A Java file, with the files beside it that it needs and those that hold claims about it.
-    ///
-    /// @param besides classes that it may use
-    static CompiledModel of(Path path, List<Path> besides, Optional<VariantPatch> patch) {
-        var needed = needed(path, besides, patch);
-        var about = new NearbyFiles(path).about(needed.sources);
-        if (about.isEmpty()) {
-            return needed;
-        }
-        var all = new ArrayList<SourceFile>();
-        all.addAll(originals(needed));
-        all.addAll(about);
-        try {
-            return of(path.toString(), all, besides, patch);
-        } catch (LoadException refused) {
-            return needed.without(about, refused);
-        }
+    /// Compiles these files together with the rest of the model in their project.
+    static CompiledModel inProject(
+            String where,
+            List<SourceFile> given,
+            Libraries libraries,
+            Optional<VariantPatch> patch) {
+        var files = new ModelFiles(given, libraries);
+        var compilation = Compilation.of(files.sources(patch), libraries);
+        return of(
+                files,
+                compilation,
+                ModelClasses.of(compilation.classes(), where, libraries.added()),
+                patch);
     }
 
-    /// The texts before the variant was applied.
-    private static List<SourceFile> originals(CompiledModel compiled) {
-        return compiled.variant.isEmpty()
-                ? compiled.sources
-                : compiled.sources.stream()
-                        .map(file -> SourceReader.read(Path.of(file.name())))
-                        .toList();
-    }
-
-    private static CompiledModel needed(
-            Path path, List<Path> besides, Optional<VariantPatch> patch) {
-        var file = SourceReader.read(path);
-        try {
-            return of(path.toString(), List.of(file), besides, patch);
-        } catch (LoadException alone) {
-            var together = new NearbyFiles(path).named(file);
-            if (together.size() == 1) {
-                throw alone;
-            }
-            try {
-                return of(path.toString(), together, besides, patch);
-            } catch (LoadException worse) {
-                alone.addSuppressed(worse);
-                throw alone;
-            }
-        }
-    }
-
-    private CompiledModel without(List<SourceFile> left, LoadException refused) {
-        var why =
-                refused.diagnostics().stream()
-                        .findFirst()
-                        .map(Diagnostic::render)
-                        .orElseGet(refused::getMessage);
-        var said =
-                left.stream()
-                        .map(file ->
-                                Diagnostic.of(
-                                        file.name(),
-                                        "this file has actions or claims of the model and is left"
-                                                + " out, since it does not compile with it:\n"
-                                                + why));
+    static CompiledModel of(
+            ModelFiles files,
+            Compilation compilation,
+            ModelClasses classes,
+            Optional<VariantPatch> patch) {
+        var helpers = compilation.sources().stream().filter(files::isHelper).toList();
         return new CompiledModel(
-                sources, classes, Stream.concat(warnings.stream(), said).toList(), variant);
+                compilation.sources(),
+                classes,
+                Stream.concat(compilation.warnings().stream(), files.warnings().stream()).toList(),
+                patch.map(VariantPatch::variant),
+                Set.copyOf(Maps.filterValues(compilation.origins(), helpers::contains).keySet()));
+    }
+
+    CompiledModel withHelpers(Set<String> names) {
+        return new CompiledModel(sources, classes, warnings, variant, names);
+    }
+
+    /// Whether a finding is only a warning. Helpers are application code, of which the model may
+    /// call only a pure part. The source scan attributes an anonymous protocol's code to the
+    /// method around it.
+    boolean tolerates(Mistake mistake) {
+        var method = classes.protocol().getEnclosingMethod();
+        var site = mistake.site();
+        return method != null && site.type().equals(method.getDeclaringClass().getName())
+                ? site.member().equals(method.getName())
+                : helpers.contains(site.type())
+                        && (mistake.kind() == Mistake.Kind.IMPURE
+                                || mistake.kind() == Mistake.Kind.STATIC_MUTABLE);
+    }
+
+    /// Whether a finding is in the test code around a nested protocol.
+    boolean isOutside(Mistake mistake) {
+        var type = mistake.site().type();
+        return (type + "$").startsWith(classes.protocol().getNestHost().getName() + "$")
+                && classes.all().stream().noneMatch(each -> each.getName().equals(type));
     }
 }

@@ -6,9 +6,12 @@ import dev.ironwright.protocols.model.Model;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Loads models. Each load has a class loader of its own, and reads its files anew.
@@ -32,20 +35,82 @@ public final class Loader {
     /// @throws MistakeException when the modeller's mistakes can be seen without running anything;
     ///     see [#mistakes]
     public static Loaded load(String spec) {
+        return load(spec, List.of());
+    }
+
+    /// Loads a model that uses libraries; see [#load(String)].
+    ///
+    /// @param classPath jars and class folders; the project's sources take precedence over them
+    public static Loaded load(String spec, List<Path> classPath) {
+        var libraries = Libraries.ofUser(classPath);
         return switch (ModelName.of(spec, Library.builtIn())) {
             case ModelName.BuiltIn(var entry, var variant) ->
                     variant.map(name -> variantOf(entry, name)).orElseGet(() -> builtIn(entry));
             case ModelName.JavaFile(var path, var variant) ->
-                    inspected(CompiledModel.of(path, List.of(), patch(path, variant)));
+                    inspected(javaFile(path, variant, libraries));
             case ModelName.Folder(var path, var variant) ->
                     inspected(
-                            CompiledModel.of(
+                            CompiledModel.inProject(
                                     path.toString(),
                                     SourceReader.sources(path),
-                                    List.of(),
+                                    libraries,
                                     patch(path, variant)));
-            case ModelName.JarFile(var path) -> jar(path);
+            case ModelName.JarFile(var path) -> jar(path, libraries);
         };
+    }
+
+    /// @param suffix a variant, or one of several protocols in the file
+    private static CompiledModel javaFile(Path path, Optional<String> suffix, Libraries libraries) {
+        var variant = variant(path, suffix);
+        var where = variant.equals(suffix) ? path.toString() : suffix.orElseThrow() + ".java";
+        var compiled =
+                CompiledModel.inProject(
+                        where, List.of(SourceReader.read(path)), libraries, patch(path, variant));
+        if (!variant.equals(suffix)
+                && !where.equals(compiled.classes().protocol().getSimpleName() + ".java")) {
+            throw new LoadException(
+                    "no such variant or protocol: model=%s wanted=%s"
+                            .formatted(path, suffix.orElseThrow()));
+        }
+        return compiled;
+    }
+
+    /// The suffix of a Java file's spec, unless it selects a protocol.
+    private static Optional<String> variant(Path path, Optional<String> suffix) {
+        return suffix.filter(name ->
+                SourceReader.variants(path).stream()
+                                .anyMatch(file -> file.name().endsWith("." + name + ".variant"))
+                        || !new SourceOutline(SourceReader.read(path)).declares(name));
+    }
+
+    /// The absolute class path with which a model was loaded.
+    public static List<Path> classPath(Model model) {
+        return model.type().getClassLoader() instanceof ModelClassLoader loader
+                ? loader.classPath()
+                : List.of();
+    }
+
+    /// The protocols in a folder and below it, as [#load(String)] takes them. Includes those that
+    /// do not compile, and excludes specifications.
+    public static List<String> discover(Path folder, List<Path> classPath) {
+        return ProtocolFinder.in(folder, Libraries.ofUser(classPath));
+    }
+
+    /// Compiles edited sources of a loaded model, such as a mutant, with that model's class path.
+    public static Loaded recompile(Model original, List<SourceFile> sources) {
+        var type = original.type();
+        var compiled =
+                CompiledModel.of(
+                        type.getSimpleName() + ".java",
+                        sources,
+                        Libraries.ofUser(classPath(original)),
+                        Optional.empty());
+        var helpers =
+                compiled.classes().all().stream()
+                        .filter(each -> !each.getPackageName().equals(type.getPackageName()))
+                        .map(Class::getName)
+                        .collect(Collectors.toSet());
+        return inspected(compiled.withHelpers(helpers));
     }
 
     /// Compiles and loads the model in these sources, for an editor.
@@ -57,7 +122,11 @@ public final class Loader {
             throw new LoadException("a model has at least one source: files=0");
         }
         return inspected(
-                CompiledModel.of(sources.getFirst().name(), sources, List.of(), Optional.empty()));
+                CompiledModel.of(
+                        sources.getFirst().name(),
+                        sources,
+                        Libraries.ofUser(List.of()),
+                        Optional.empty()));
     }
 
     /// The sources of a model with a seeded bug in them.
@@ -89,9 +158,11 @@ public final class Loader {
                             variant.map(name -> patch(entry, name).applyTo(texts(entry)))
                                     .orElseGet(() -> entry.files().sources());
                     case ModelName.JavaFile(var path, var variant) ->
-                            files(path, patch(path, variant));
+                            files(
+                                    List.of(SourceReader.read(path)),
+                                    patch(path, variant(path, variant)));
                     case ModelName.Folder(var path, var variant) ->
-                            changed(SourceReader.sources(path), patch(path, variant));
+                            files(SourceReader.sources(path), patch(path, variant));
                     case ModelName.JarFile(var path) -> Jar.read(path).sources();
                 });
     }
@@ -107,7 +178,11 @@ public final class Loader {
         var besides = ClassPath.placeOf(entry.type()).stream().toList();
         var texts = texts(entry);
         return inspected(
-                CompiledModel.of(texts.getFirst().name(), texts, besides, Optional.of(patch)));
+                CompiledModel.of(
+                        texts.getFirst().name(),
+                        texts,
+                        Libraries.ofProcess(besides),
+                        Optional.of(patch)));
     }
 
     private static List<SourceFile> texts(Library.Entry entry) {
@@ -124,18 +199,8 @@ public final class Loader {
         return VariantPatch.named(name, entry.name(), entry.files().variants());
     }
 
-    /// The files that are loaded for a Java file; the file alone when it does not compile.
-    private static List<SourceFile> files(Path path, Optional<VariantPatch> patch) {
-        try {
-            return CompiledModel.of(path, List.of(), patch).sources();
-        } catch (LoadException _) {
-            return changed(List.of(SourceReader.read(path)), patch);
-        }
-    }
-
-    private static List<SourceFile> changed(
-            List<SourceFile> sources, Optional<VariantPatch> patch) {
-        return patch.map(it -> it.applyTo(sources)).orElse(sources);
+    private static List<SourceFile> files(List<SourceFile> given, Optional<VariantPatch> patch) {
+        return new ModelFiles(given, Libraries.ofUser(List.of())).sources(patch);
     }
 
     static Optional<VariantPatch> patch(Path path, Optional<String> variant) {
@@ -143,28 +208,47 @@ public final class Loader {
                 name -> VariantPatch.named(name, path.toString(), SourceReader.variants(path)));
     }
 
-    private static Loaded jar(Path path) {
+    private static Loaded jar(Path path, Libraries libraries) {
         var jar = Jar.read(path);
         var warnings =
                 jar.sources().isEmpty()
                         ? List.of(Diagnostic.of(path.toString(), UNSCANNED))
                         : List.<Diagnostic>of();
-        var classes = ModelClasses.ofJar(jar.classes(), path.toString());
-        return inspected(new CompiledModel(jar.sources(), classes, warnings, Optional.empty()));
+        var classes = ModelClasses.ofJar(jar.classes(), path.toString(), libraries.added());
+        return inspected(
+                new CompiledModel(jar.sources(), classes, warnings, Optional.empty(), Set.of()));
     }
 
     static Loaded inspected(CompiledModel compiled) {
         var sources = Sources.of(compiled.sources());
         var variant = compiled.variant();
         var scan = scan(compiled.classes(), sources);
-        if (!scan.mistakes().isEmpty()) {
-            throw together(scan.mistakes());
+        var warnings = new ArrayList<>(compiled.warnings());
+        warnings.addAll(scan.warnings());
+        var errors = new ArrayList<Mistake>();
+        for (var mistake : scan.mistakes()) {
+            if (compiled.tolerates(mistake)) {
+                warnings.add(warning(mistake, sources));
+            } else if (!compiled.isOutside(mistake)) {
+                errors.add(mistake);
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw together(errors);
         }
         var written = compiled.classes().model();
         var model = variant.map(v -> written.aiming(v.goals())).orElse(written);
         var name = model.name() + variant.map(v -> ":" + v.name()).orElse("");
-        var warnings = Stream.concat(compiled.warnings().stream(), scan.warnings().stream());
-        return new Loaded(name, model, sources, variant, warnings.toList());
+        return new Loaded(name, model, sources, variant, warnings);
+    }
+
+    private static Diagnostic warning(Mistake mistake, Sources sources) {
+        var text =
+                mistake.what()
+                        + "; the verdict is valid only if no step or claim depends on this code";
+        return sources.locate(mistake.site())
+                .map(span -> Diagnostic.of(span.file(), mistake.site().line(), 0, text))
+                .orElseGet(() -> Diagnostic.of(mistake.site().type(), text));
     }
 
     private static MistakeScan scan(ModelClasses classes, Sources sources) {
@@ -172,7 +256,7 @@ public final class Loader {
             return MistakeScan.of(classes, sources);
         } catch (LinkageError | TypeNotPresentException e) {
             throw new LoadException(
-                    "a model needs nothing but the JDK, the protocols and Guava: model=%s missing=%s"
+                    "a class that the model needs was not found: model=%s missing=%s; add its library with --class-path"
                             .formatted(classes.protocol().getName(), e.getMessage()),
                     e);
         }

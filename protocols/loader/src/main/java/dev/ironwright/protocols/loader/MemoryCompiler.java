@@ -135,7 +135,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return compiler().getTask(output, files, messages, options, null, units);
     }
 
-    private static JavaCompiler compiler() {
+    static JavaCompiler compiler() {
         var compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new LoadException(

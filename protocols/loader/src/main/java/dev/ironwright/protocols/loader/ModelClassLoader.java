@@ -6,6 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,19 +20,56 @@ import java.util.stream.Collectors;
 /// The classes of one load of one model; when nobody holds the model any more, they are collected.
 ///
 /// Its own classes come first, so that a changed copy of a built-in protocol hides the original.
-final class ModelClassLoader extends ClassLoader {
+final class ModelClassLoader extends URLClassLoader {
 
     private static final String CLASS = ".class";
 
     private final Map<String, byte[]> classFiles;
     private final Predicate<String> isModel;
+    private final List<Path> classPath;
 
     /// @param classFiles by binary name
     /// @param isModel true of the names of classes that overflow is an error in
     ModelClassLoader(Map<String, byte[]> classFiles, Predicate<String> isModel) {
-        super("model", Protocol.class.getClassLoader());
+        this(classFiles, isModel, List.of());
+    }
+
+    /// @param classPath libraries, which are searched last and are not instrumented
+    ModelClassLoader(
+            Map<String, byte[]> classFiles, Predicate<String> isModel, List<Path> classPath) {
+        super(
+                "model",
+                classPath.stream().map(ModelClassLoader::url).toArray(URL[]::new),
+                Protocol.class.getClassLoader());
+        this.classPath = List.copyOf(classPath);
         this.classFiles = Map.copyOf(classFiles);
         this.isModel = isModel;
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    List<Path> classPath() {
+        return classPath;
+    }
+
+    /// The class files of the model and of its libraries, for a process that has neither.
+    Map<String, byte[]> classFilesWithLibraries() {
+        var all = new HashMap<>(classFiles);
+        for (var entry : classPath) {
+            ClassPath.classesIn(entry)
+                    .forEach((name, code) -> {
+                        if (getParent().getResource(name.replace('.', '/') + CLASS) == null) {
+                            all.putIfAbsent(name, code);
+                        }
+                    });
+        }
+        return all;
     }
 
     /// The class files by binary name, as they were compiled.

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The classes of a model: the protocol and everything that was written for it.
 record ModelClasses(Class<?> protocol, List<Class<?>> all) {
@@ -20,55 +23,79 @@ record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     ///
     /// @param where the file, for messages
     /// @throws LoadException when there is none, or several
-    static ModelClasses of(Map<String, byte[]> classFiles, String where) {
-        return of(classFiles, where, _ -> true);
+    static ModelClasses of(Map<String, byte[]> classFiles, String where, List<Path> classPath) {
+        return of(classFiles, where, classPath, _ -> true);
     }
 
-    /// The same for a jar, which may hold libraries too: what lies outside the protocol's package is
-    /// no part of the model.
-    static ModelClasses ofJar(Map<String, byte[]> classFiles, String where) {
-        var home = of(classFiles, where, _ -> false).protocol.getPackageName();
-        var isNear = isIn(home);
-        var classes = of(classFiles, where, isNear);
+    /// The same for a jar, which may hold libraries too: the model is the protocol's package and
+    /// the packages that have actions or claims.
+    static ModelClasses ofJar(Map<String, byte[]> classFiles, String where, List<Path> classPath) {
+        var plain = of(classFiles, where, classPath, _ -> false);
+        var isNear =
+                plain.all.stream()
+                        .filter(UnnestedRecords::isPart)
+                        .map(Class::getPackageName)
+                        .distinct()
+                        .map(ModelClasses::isIn)
+                        .reduce(isIn(plain.protocol.getPackageName()), Predicate::or);
+        var classes = of(classFiles, where, classPath, isNear);
         var near = classes.all.stream().filter(type -> isNear.test(type.getName())).toList();
         return new ModelClasses(classes.protocol, near);
     }
 
-    /// Loads a protocol anew, with the classes that may belong to it: those of its package, or those of
-    /// the class in which it is nested, such as a test, which itself is no part of the model.
+    /// Reloads a protocol. The classes around it, such as a test, and the other protocols nested in
+    /// those are not part of its model.
     ///
+    /// @param model the names of the classes that may belong to the model
     /// @param protocol as it is loaded now
-    static ModelClasses of(Map<String, byte[]> classFiles, Class<?> protocol) {
-        var around = protocol.getNestHost();
-        Predicate<String> isNear =
-                around == protocol
-                        ? isIn(protocol.getPackageName())
-                        : name -> (name + "$").startsWith(around.getName() + "$");
-        var near = Maps.filterKeys(classFiles, isNear::test);
-        var classes =
-                load(near, new ModelClassLoader(near, _ -> true), new ArrayList<>()).stream()
-                        .filter(type -> !protocol.getName().startsWith(type.getName() + "$"))
-                        .toList();
+    static ModelClasses of(Map<String, byte[]> classFiles, Set<String> model, Class<?> protocol) {
+        var loaded =
+                load(
+                        Maps.filterKeys(classFiles, model::contains),
+                        new ModelClassLoader(classFiles, _ -> true),
+                        new ArrayList<>());
         var own =
-                classes.stream()
+                loaded.stream()
                         .filter(type -> type.getName().equals(protocol.getName()))
                         .findFirst()
                         .orElseThrow(() ->
                                 new LoadException(
                                         "the class file is not there: class="
                                                 + protocol.getName()));
-        return new ModelClasses(own, classes);
+        return new ModelClasses(
+                own, loaded.stream().filter(type -> !isTestCode(type, own)).toList());
+    }
+
+    private static boolean isTestCode(Class<?> type, Class<?> protocol) {
+        if (type.getNestHost() != protocol.getNestHost()) {
+            return false;
+        }
+        var around =
+                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass).toList();
+        return around.stream().noneMatch(each -> each.isAssignableFrom(protocol))
+                && (protocol.getName().startsWith(type.getName() + "$")
+                        || around.stream()
+                                .anyMatch(each ->
+                                        each.isAnonymousClass()
+                                                || each.isLocalClass()
+                                                || (Protocol.class.isAssignableFrom(each)
+                                                        && !Specification.class.isAssignableFrom(
+                                                                each))));
     }
 
     /// True of the names of classes in a package and below it.
-    private static Predicate<String> isIn(String home) {
+    static Predicate<String> isIn(String home) {
         return name -> home.isEmpty() ? name.indexOf('.') < 0 : name.startsWith(home + ".");
     }
 
     private static ModelClasses of(
-            Map<String, byte[]> classFiles, String where, Predicate<String> isModel) {
+            Map<String, byte[]> classFiles,
+            String where,
+            List<Path> classPath,
+            Predicate<String> isModel) {
         var broken = new ArrayList<String>();
-        var classes = load(classFiles, new ModelClassLoader(classFiles, isModel), broken);
+        var classes =
+                load(classFiles, new ModelClassLoader(classFiles, isModel, classPath), broken);
         return new ModelClasses(protocol(classes, broken, where), classes);
     }
 

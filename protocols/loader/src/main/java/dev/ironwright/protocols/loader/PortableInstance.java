@@ -55,7 +55,7 @@ public record PortableInstance(
                         .toList();
         var loaded = model.type().getClassLoader() instanceof ModelClassLoader own ? own : null;
         return new PortableInstance(
-                loaded == null ? Map.of() : loaded.classFiles(),
+                loaded == null ? Map.of() : loaded.classFilesWithLibraries(),
                 loaded == null ? Set.of() : loaded.exact(),
                 model.type().getName(),
                 beside,

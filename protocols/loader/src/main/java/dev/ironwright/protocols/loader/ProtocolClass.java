@@ -1,14 +1,14 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,18 +37,61 @@ public record ProtocolClass(Class<?> type) {
         if (entry().isPresent()) {
             return Loader.load(spec() + variant.map(name -> ":" + name).orElse(""));
         }
-        var source = source();
-        if (source.isPresent()) {
-            var path = source.get();
-            return Loader.inspected(
-                    CompiledModel.of(path, classPath(), Loader.patch(path, variant)));
+        var protocol = new ClassPathProtocol(type, variant);
+        CompiledModel compiled;
+        try {
+            compiled = protocol.compile(ClassPathProtocol.Helpers.SOURCE);
+        } catch (LoadException _) {
+
+            // A helper may need the build's annotation processors or encoding.
+            return withCompiledHelpers(variant);
         }
-        if (variant.isPresent()) {
-            throw new LoadException(
-                    "a variant is made from the source, which is not in the project: missing=%s.java variant=%s"
-                            .formatted(type.getSimpleName(), variant.get()));
-        }
-        return Loader.inspected(compiled());
+        var loaded = Loader.inspected(compiled);
+        return hasStatefulHelper(compiled) ? withCompiledHelpers(variant) : loaded;
+    }
+
+    /// A test may have configured a helper through its static fields, which reloading would reset.
+    private static boolean hasStatefulHelper(CompiledModel model) {
+        return !model.helpers().isEmpty()
+                && MistakeScan.of(model.classes(), Sources.of(model.sources())).mistakes().stream()
+                        .anyMatch(it ->
+                                it.kind() == Mistake.Kind.STATIC_MUTABLE && model.tolerates(it));
+    }
+
+    private Loaded withCompiledHelpers(Optional<String> variant) {
+        var loaded =
+                Loader.inspected(
+                        new ClassPathProtocol(type, variant)
+                                .compile(ClassPathProtocol.Helpers.CLASS_PATH));
+        var warnings = new ArrayList<>(loaded.warnings());
+        warnings.add(
+                Diagnostic.of(
+                        spec(),
+                        "helper classes of other packages are used as the build compiled them,"
+                            + " without overflow checks: one of them overflows, has mutable static"
+                            + " fields or compiles only in the build"));
+        return new Loaded(
+                loaded.name(), loaded.model(), loaded.sources(), loaded.variant(), warnings);
+    }
+
+    /// Loads the model with uninstrumented helpers, if a search failed on an overflow that may be in
+    /// one of them. Application code, such as a hash function, may rely on wrap-around.
+    public Optional<Loaded> afterOverflow(Loaded loaded, Mistake failure) {
+        var variant = loaded.variant().map(Variant::name);
+        boolean possible =
+                entry().isEmpty()
+                        && failure.what().contains("overflow")
+                        && loaded.sources().parsed().stream()
+                                .anyMatch(
+                                        file -> !file.packageName().equals(type.getPackageName()));
+        return possible ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();
+    }
+
+    /// The loaded model, set up by a copy of this object instead of a default instance.
+    ///
+    /// @throws LoadException if a field cannot be copied
+    public static Model configured(Loaded loaded, Protocol<?> protocol) {
+        return loaded.model().using(ProtocolCopy.of(protocol, loaded));
     }
 
     /// The text of the protocol, where it is known: it tells where the mistakes are for which it does
@@ -56,7 +99,9 @@ public record ProtocolClass(Class<?> type) {
     public Optional<Sources> sources() {
         return entry().isPresent() || source().isPresent()
                 ? Optional.of(Loader.sources(spec()))
-                : Optional.empty();
+                : new ProtocolClass(type.getNestHost())
+                        .source()
+                        .map(file -> Sources.of(List.of(SourceReader.read(file))));
     }
 
     private Optional<Library.Entry> entry() {
@@ -67,7 +112,7 @@ public record ProtocolClass(Class<?> type) {
 
     /// The Java file of the class, as one would write it where the program runs. A class that is nested
     /// in another, such as a test, is no file of its own.
-    private Optional<Path> source() {
+    Optional<Path> source() {
         if (type.getEnclosingClass() != null) {
             return Optional.empty();
         }
@@ -89,32 +134,5 @@ public record ProtocolClass(Class<?> type) {
                         Stream.concat(
                                 Stream.iterate(place, each -> each != null, Path::getParent),
                                 Stream.of(here)));
-    }
-
-    /// The classes of the running program: a test's protocol may use those of its project.
-    private static List<Path> classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.isEmpty())
-                .map(Path::of)
-                .toList();
-    }
-
-    private CompiledModel compiled() {
-        var files =
-                ClassPath.placeOf(type)
-                        .map(place ->
-                                Files.isDirectory(place)
-                                        ? Jar.classes(place)
-                                        : Jar.inside(place, Jar::classes))
-                        .orElse(Map.of());
-        var name = type.getSimpleName();
-        var warning =
-                Diagnostic.of(
-                        type.getName(),
-                        "not scanned for clocks, randomness, input and output: the project has no "
-                                + name
-                                + ".java");
-        return new CompiledModel(
-                List.of(), ModelClasses.of(files, type), List.of(warning), Optional.empty());
     }
 }

@@ -46,7 +46,11 @@ public final class StateExpression {
                                         "The model came without its source: only fields can be"
                                                 + " shown."));
         var files = model.sources().files();
-        var besides = ClassPath.placeOf(protocol).stream().toList();
+        var besides =
+                new Libraries(
+                                ClassPath.placeOf(protocol).stream().toList(),
+                                Loader.classPath(model.model()))
+                        .all();
         var classFile = new ExpressionCompiler(home, files, besides).compile(text, variables);
         return new StateExpression(define(protocol, classFile));
     }

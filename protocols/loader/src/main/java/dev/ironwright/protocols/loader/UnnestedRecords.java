@@ -13,6 +13,7 @@ import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.Specification;
 import dev.ironwright.protocols.model.Model;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
         var others =
                 classes.all().stream()
                         .filter(ModelClasses::isProtocol)
-                        .filter(type -> type != protocol)
+                        .filter(type -> !type.isAssignableFrom(protocol))
                         .toList();
         var nested =
                 Stream.concat(Stream.of(protocol), others.stream())
@@ -75,7 +76,15 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                 continue;
             }
             var within = type.getEnclosingClass();
-            if (!belongs(type, rivals)) {
+            boolean ours = isAbout(type, protocol);
+            if (!ours
+                    && others.stream()
+                            .anyMatch(other ->
+                                    !Specification.class.isAssignableFrom(other)
+                                            && isAbout(type, other))) {
+                continue;
+            }
+            if (!ours && !belongs(type, rivals)) {
                 left.add(new Left(type, amongSeveral(protocol, rivals)));
             } else if (within != null && Action.class.isAssignableFrom(type)) {
                 left.add(new Left(type, notImplemented(protocol, within)));
@@ -92,11 +101,25 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
         return new UnnestedRecords(List.copyOf(taken), List.copyOf(left));
     }
 
-    private static boolean isPart(Class<?> type) {
+    static boolean isPart(Class<?> type) {
         return PARTS.stream().anyMatch(part -> part.isAssignableFrom(type))
                 && !Modifier.isAbstract(type.getModifiers())
                 && !type.isAnonymousClass()
                 && !type.isLocalClass();
+    }
+
+    /// Whether a part's components or interfaces mention a type that is nested in the protocol.
+    /// The refinements of other protocols mention a specification's types too.
+    private static boolean isAbout(Class<?> part, Class<?> protocol) {
+        if (Specification.class.isAssignableFrom(protocol)) {
+            return false;
+        }
+        var own = Model.parts(protocol).collect(Collectors.toSet());
+        return Stream.concat(
+                        Arrays.stream(part.getGenericInterfaces()),
+                        Arrays.stream(part.getDeclaredFields()).map(Field::getGenericType))
+                .flatMap(CarriedTypes::mentioned)
+                .anyMatch(own::contains);
     }
 
     /// True when no other protocol can be meant: a specification has no hosts.

@@ -82,12 +82,13 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void aFileThatDoesNotCompileWithTheModelIsNamed() throws IOException {
+    void aFileThatDoesNotCompileWithTheModelIsAnError() throws IOException {
         var file = writeToy("");
         var other = write("More.java", HEAD + SMALL.replace("n()", "m()"));
-        var warning = Loader.load(file).warnings().getFirst();
-        assertEquals(other, warning.file());
-        assertTrue(warning.message().contains("cannot find symbol"), warning.message());
+        var error =
+                assertThrows(LoadException.class, () -> Loader.load(file)).diagnostics().getFirst();
+        assertEquals(other, error.file());
+        assertTrue(error.message().contains("cannot find symbol"), error.message());
     }
 
     @Test

@@ -1,0 +1,133 @@
+package dev.ironwright.protocols.loader;
+
+import dev.ironwright.protocols.Protocol;
+
+import java.io.File;
+import java.lang.classfile.ClassFile;
+import java.lang.reflect.AccessFlag;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Rebuilds the model of a protocol class that is on this process's class path. A top-level class
+/// is compiled from its source where there is one; a nested or anonymous class is reloaded from
+/// its class file, on top of the model that it extends.
+record ClassPathProtocol(Class<?> type, Optional<String> variant) {
+
+    /// Where the model's helpers come from; see [ModelFiles#isHelper].
+    enum Helpers {
+        SOURCE,
+        CLASS_PATH
+    }
+
+    CompiledModel compile(Helpers helpers) {
+        var base = hierarchy().filter(each -> each.getEnclosingClass() == null).findFirst();
+        var source = base.flatMap(each -> new ProtocolClass(each).source());
+        if (source.isEmpty()) {
+            return withOwnSource(fromClassFiles(base));
+        }
+        var libraries = Libraries.ofProcess(classPath());
+        var patch = Loader.patch(source.get(), variant);
+        var files = new ModelFiles(List.of(SourceReader.read(source.get())), libraries);
+        var sources =
+                files.sources(patch, file -> helpers == Helpers.SOURCE || !files.isHelper(file));
+        var compilation = Compilation.of(sources, libraries);
+        return withOwnSource(
+                CompiledModel.of(files, compilation, load(compilation.classes()), patch));
+    }
+
+    private CompiledModel fromClassFiles(Optional<Class<?>> base) {
+        if (variant.isPresent()) {
+            throw new LoadException(
+                    "a variant is made from the source, which is not in the project: missing=%s.java variant=%s"
+                            .formatted(type.getSimpleName(), variant.get()));
+        }
+        var classes = new HashMap<String, byte[]>();
+        base.ifPresent(each -> {
+            classes.putAll(classFiles(each));
+            classes.keySet().removeIf(ModelClasses.isIn(each.getPackageName()).negate());
+        });
+        return new CompiledModel(List.of(), load(classes), List.of(), Optional.empty(), Set.of());
+    }
+
+    /// Adds the file around a nested protocol, so that the protocol is scanned too.
+    private CompiledModel withOwnSource(CompiledModel model) {
+        var sources = new ArrayList<>(model.sources());
+        var warnings = new ArrayList<>(model.warnings());
+        var host = type.getNestHost();
+        try {
+            var file =
+                    new ProtocolClass(host)
+                            .source()
+                            .orElseThrow(() ->
+                                    new LoadException(
+                                            "the project has no "
+                                                    + host.getSimpleName()
+                                                    + ".java"));
+            if (sources.stream().noneMatch(each -> each.name().equals(file.toString()))) {
+                sources.add(SourceReader.read(file));
+            }
+        } catch (LoadException e) {
+            warnings.add(
+                    Diagnostic.of(
+                            type.getName(),
+                            "not scanned for clocks, randomness, input and output: "
+                                    + e.getMessage()));
+        }
+        return new CompiledModel(
+                sources, model.classes(), warnings, model.variant(), model.helpers());
+    }
+
+    /// Loads the base model's classes with those around the nested classes of the hierarchy.
+    /// Package-private classes are accessible only within one class loader, so they come along.
+    private ModelClasses load(Map<String, byte[]> base) {
+        var all = new HashMap<>(base);
+        var model = new HashSet<>(base.keySet());
+        for (var nested : hierarchy().filter(each -> each.getEnclosingClass() != null).toList()) {
+            var files = classFiles(nested);
+            for (var name :
+                    files.keySet().stream()
+                            .filter(ModelClasses.isIn(nested.getPackageName()))
+                            .toList()) {
+                var host = name.replaceFirst("\\$.*", "");
+                if (host.equals(nested.getNestHost().getName())) {
+                    model.add(name);
+                }
+                var code = files.get(host);
+                boolean hidden =
+                        code != null
+                                && host.lastIndexOf('.') <= nested.getPackageName().length()
+                                && !ClassFile.of().parse(code).flags().has(AccessFlag.PUBLIC);
+                if (model.contains(name) || hidden) {
+                    all.putIfAbsent(name, files.get(name));
+                }
+            }
+        }
+        return ModelClasses.of(all, model, type);
+    }
+
+    private Stream<Class<?>> hierarchy() {
+        return Stream.<Class<?>>iterate(
+                type,
+                each -> each != null && Protocol.class.isAssignableFrom(each),
+                Class::getSuperclass);
+    }
+
+    private static Map<String, byte[]> classFiles(Class<?> near) {
+        return ClassPath.placeOf(near).map(ClassPath::classesIn).orElse(Map.of());
+    }
+
+    private static List<Path> classPath() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+}

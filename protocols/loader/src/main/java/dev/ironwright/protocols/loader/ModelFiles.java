@@ -1,0 +1,257 @@
+package dev.ironwright.protocols.loader;
+
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Conjunction;
+import dev.ironwright.protocols.Picture;
+import dev.ironwright.protocols.StepConjunction;
+import dev.ironwright.protocols.history.Linearizable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Selects the files of a project that form a model: the given files, the files that declare
+/// actions, claims or pictures for them, and all dependencies. Whether a file compiles does not
+/// affect whether it is selected.
+final class ModelFiles {
+
+    private static final Set<String> PROTOCOLS = Set.of("Protocol", "Specification");
+    private static final Set<String> ACTIONS = kinds(Action.class);
+    private static final Set<String> PARTS =
+            kinds(
+                    Action.class,
+                    Claim.class,
+                    Conjunction.class,
+                    StepConjunction.class,
+                    Linearizable.class,
+                    Picture.class);
+
+    /// Components that identify a claim even if the name of its interface is misspelled.
+    private static final Set<String> VIEWS = Set.of("At", "Hosts", "Packets", "Change");
+
+    private final SourceTree tree;
+    private final SourceOutline main;
+    private final Libraries libraries;
+    private final List<Diagnostic> warnings = new ArrayList<>();
+    private final Set<SourceOutline> protocols = new HashSet<>();
+    private List<SourceFile> selected;
+
+    /// @param given the protocol's file first
+    ModelFiles(List<SourceFile> given, Libraries libraries) {
+        this.libraries = libraries;
+        tree = new SourceTree(given);
+        main = tree.outline(given.getFirst());
+        selected = SourcePath.withDependencies(given, tree, libraries);
+        var project = tree.scan(selected);
+        project.stream().filter(file -> tree.inherits(file, PROTOCOLS)).forEach(protocols::add);
+        var candidates = new ArrayList<>(project.stream().filter(this::isCandidate).toList());
+        addParts(candidates);
+        for (var file : tree.siblings()) {
+            boolean suspect = candidates.contains(file) || !file.hasBalancedBraces();
+            if (suspect && !isSelected(file) && !protocols.contains(file)) {
+                warnAboutUnrelated(file);
+            }
+        }
+        warnings.addAll(tree.warnings());
+    }
+
+    private static Set<String> kinds(Class<?>... types) {
+        return Arrays.stream(types)
+                .flatMap(type ->
+                        type.isSealed()
+                                ? kinds(type.getPermittedSubclasses()).stream()
+                                : Stream.of(type.getSimpleName()))
+                .collect(Collectors.toSet());
+    }
+
+    /// The selected files, with the variant applied.
+    List<SourceFile> sources(Optional<VariantPatch> patch) {
+        return sources(patch, _ -> true);
+    }
+
+    /// The selected files that are wanted or that the variant changes.
+    List<SourceFile> sources(Optional<VariantPatch> patch, Predicate<SourceFile> wanted) {
+        var files =
+                patch
+                        .map(it ->
+                                SourcePath.withDependencies(it.applyTo(selected), tree, libraries))
+                        .orElse(selected)
+                        .stream()
+                        .filter(file -> wanted.test(file) || !selected.contains(file))
+                        .toList();
+        files.forEach(tree::requireDecodable);
+        return files;
+    }
+
+    /// Whether a file is a helper: it is in another folder, and neither is nor depends on a file
+    /// of the protocol's package or a file with actions or claims.
+    boolean isHelper(SourceFile source) {
+        return !tree.isGiven(source)
+                && reach(tree.outline(source)).stream()
+                        .noneMatch(file ->
+                                file.packageName().equals(main.packageName())
+                                        || tree.siblings().contains(file)
+                                        || protocols.contains(file)
+                                        || tree.inherits(file, PARTS));
+    }
+
+    List<Diagnostic> warnings() {
+        return warnings;
+    }
+
+    private boolean isSelected(SourceOutline file) {
+        return selected.contains(file.file());
+    }
+
+    private boolean isImplementation(SourceOutline file) {
+        return protocols.contains(file) && tree.inherits(file, Set.of("Protocol"));
+    }
+
+    private boolean isCandidate(SourceOutline file) {
+        if (protocols.contains(file)) {
+            return isImplementation(main)
+                    && !isImplementation(file)
+                    && tree.inherits(file, Set.of("Refinement"));
+        }
+        return tree.inherits(file, PARTS)
+                || file.types().stream()
+                        .anyMatch(type ->
+                                !type.supertypes().isEmpty()
+                                        && !Collections.disjoint(type.components(), VIEWS));
+    }
+
+    /// Repeats because a claim may be about a message that only an added action sends.
+    private void addParts(List<SourceOutline> candidates) {
+        while (true) {
+            var found =
+                    candidates.stream().filter(file -> !isSelected(file) && belongs(file)).toList();
+            if (found.isEmpty()) {
+                return;
+            }
+            candidates.removeAll(found);
+            var files = new ArrayList<>(selected);
+            for (var file : found) {
+                exclusion(file)
+                        .ifPresentOrElse(why -> warn(file, why), () -> files.add(file.file()));
+            }
+            selected = SourcePath.withDependencies(files, tree, libraries);
+        }
+    }
+
+    private boolean belongs(SourceOutline file) {
+        var reached = reach(file);
+        if (reached.stream().noneMatch(this::isSelected)) {
+            return false;
+        }
+        if (tree.references(file).contains(main)
+                && isImplementation(main)
+                && tree.siblings().contains(file)) {
+            return true;
+        }
+        return protocols.stream()
+                .filter(other -> !isSelected(other) && isImplementation(other))
+                .noneMatch(other -> belongsTo(other, file, reached));
+    }
+
+    /// Whether a file that uses types of this model is written for another protocol.
+    private boolean belongsTo(SourceOutline other, SourceOutline file, Set<SourceOutline> reached) {
+        var theirs = reach(other);
+        boolean distant = !tree.siblings().contains(file);
+        if (distant && theirs.contains(file)) {
+            return true;
+        }
+        if (tree.references(file).contains(main) && isImplementation(main)) {
+            return false;
+        }
+        if (reached.contains(other)) {
+            return true;
+        }
+        // Neither protocol is named, so the types that only one of them uses decide.
+        var used = reached.stream().filter(it -> !it.equals(file)).toList();
+        if (used.stream().anyMatch(it -> isSelected(it) && !theirs.contains(it))) {
+            return false;
+        }
+        var components =
+                file.types().stream()
+                        .flatMap(type -> type.components().stream())
+                        .flatMap(name -> tree.resolve(file, name).stream())
+                        .toList();
+        return (components.isEmpty() ? used : components)
+                        .stream()
+                                .anyMatch(it ->
+                                        !it.equals(file) && !isSelected(it) && theirs.contains(it))
+                || (file.packageName().equals(other.packageName())
+                        && !file.packageName().equals(main.packageName()));
+    }
+
+    /// The file and those that it refers to transitively, without looking into other protocols.
+    private Set<SourceOutline> reach(SourceOutline start) {
+        var reached = new HashSet<>(Set.of(start));
+        var pending = new ArrayDeque<>(reached);
+        while (!pending.isEmpty()) {
+            for (var next : tree.references(pending.remove())) {
+                if (reached.add(next) && !protocols.contains(next)) {
+                    pending.add(next);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private Optional<String> exclusion(SourceOutline file) {
+        var types = tree.types(file.packageName());
+        var names = file.topLevelNames();
+        if (!names.isEmpty() && types.keySet().containsAll(names) && !types.containsValue(file)) {
+            return Optional.of(
+                    "another file declares the same types; rename or delete one of them");
+        }
+        if (tree.isTestOnly(file) && tree.inherits(file, ACTIONS)) {
+            return Optional.of(
+                    "test sources cannot add actions to a protocol in src/main; move the file"
+                        + " there");
+        }
+        if (!tree.siblings().contains(file)
+                && file.names().stream().anyMatch(it -> it.startsWith("org.junit."))) {
+            return Optional.of(
+                    "it is a test class; move the model's actions and claims to a file of their"
+                        + " own");
+        }
+        return Optional.empty();
+    }
+
+    private void warnAboutUnrelated(SourceOutline file) {
+        try {
+            var _ =
+                    Compilation.of(
+                            SourcePath.withDependencies(List.of(file.file()), tree, libraries),
+                            libraries);
+            if (protocols.stream().allMatch(this::isSelected)) {
+                warn(
+                        file,
+                        "it refers to none of the model's types; to check its actions and claims,"
+                            + " nest them in the protocol");
+            }
+        } catch (LoadException e) {
+            warn(
+                    file,
+                    "it is unrelated to the model and does not compile"
+                            + e.diagnostics().stream()
+                                    .findFirst()
+                                    .map(it -> ":\n" + it.render())
+                                    .orElse(""));
+        }
+    }
+
+    private void warn(SourceOutline file, String why) {
+        warnings.add(Diagnostic.of(file.file().name(), "this file is left out: " + why));
+    }
+}

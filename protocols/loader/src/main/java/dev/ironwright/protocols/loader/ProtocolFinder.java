@@ -1,0 +1,139 @@
+package dev.ironwright.protocols.loader;
+
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Specification;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Types;
+
+/// Finds the protocols in a folder by having the compiler resolve each class's supertypes.
+final class ProtocolFinder {
+
+    private ProtocolFinder() {}
+
+    /// See [Loader#discover].
+    static List<String> in(Path folder, Libraries libraries) {
+        if (!Files.isDirectory(folder)) {
+            throw new LoadException(
+                    "no such folder: folder=%s; name a folder of Java sources".formatted(folder));
+        }
+        var found = new ArrayList<String>();
+        var trees = new HashMap<Path, SourceTree>();
+        for (var path : SourceReader.below(folder.resolve("."), SourceReader::isSource)) {
+            try {
+                var file = read(path);
+                var tree =
+                        trees.computeIfAbsent(
+                                path.resolveSibling(""), _ -> new SourceTree(List.of(file)));
+                var outline = tree.outline(file);
+                boolean suspected = tree.inherits(outline, Set.of("Protocol"));
+                boolean mayExtendLibrary =
+                        !libraries.all().isEmpty()
+                                && outline.types().stream()
+                                        .anyMatch(type -> !type.supertypes().isEmpty());
+                if (suspected || mayExtendLibrary || file.text().contains("dev.ironwright.")) {
+                    found.addAll(in(outline, tree, libraries, suspected));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return found;
+    }
+
+    private static SourceFile read(Path path) throws IOException {
+        var name = path.normalize().toString();
+        try {
+            return SourceReader.read(path, name);
+        } catch (LoadException _) {
+            return SourceTree.readAsLatin1(path, name);
+        }
+    }
+
+    private static List<String> in(
+            SourceOutline file, SourceTree tree, Libraries libraries, boolean suspected)
+            throws IOException {
+        var names = new ArrayList<String>();
+        boolean unresolved = false;
+        try (var path = new SourcePath(tree, libraries)) {
+            var task = path.task(List.of(file.file()));
+            var prefix = file.packageName().isEmpty() ? "" : file.packageName() + ".";
+            var declared =
+                    file.topLevelNames().stream()
+                            .flatMap(name ->
+                                    Stream.ofNullable(
+                                            task.getElements().getTypeElement(prefix + name)))
+                            .flatMap(ProtocolFinder::withMembers)
+                            .toList();
+            for (var type : declared) {
+                var all = supertypes(type, task.getTypes());
+                if (!type.getModifiers().contains(Modifier.ABSTRACT)) {
+                    unresolved |= all.stream().anyMatch(it -> it.getKind() == TypeKind.ERROR);
+                    if (has(all, Protocol.class) && !has(all, Specification.class)) {
+                        names.add(type.getSimpleName().toString());
+                    }
+                }
+            }
+            unresolved |= declared.isEmpty() || !file.hasBalancedBraces();
+        }
+        var name = file.file().name();
+        if (names.isEmpty()) {
+            boolean hasSetup =
+                    file.names().containsAll(List.of("Setup", "setup"))
+                            && !tree.inherits(file, Set.of("Specification"));
+            return unresolved && (suspected || hasSetup) ? List.of(name) : List.of();
+        }
+        boolean alone =
+                names.size() == 1
+                        && tree.references(file).isEmpty()
+                        && !tree.inherits(file, Set.of("Specification"));
+        return names.stream()
+                .map(type ->
+                        alone || file.file().simpleName().equals(type + ".java")
+                                ? name
+                                : name + ":" + type)
+                .toList();
+    }
+
+    private static Stream<TypeElement> withMembers(TypeElement type) {
+        return Stream.concat(
+                Stream.of(type),
+                ElementFilter.typesIn(type.getEnclosedElements()).stream()
+                        .flatMap(ProtocolFinder::withMembers));
+    }
+
+    /// All erased supertypes, including those that the compiler could not resolve.
+    private static List<TypeMirror> supertypes(TypeElement type, Types types) {
+        var direct = new ArrayList<TypeMirror>(type.getInterfaces());
+        direct.add(type.getSuperclass());
+        var all = new ArrayList<TypeMirror>();
+        for (var each : direct) {
+            if (each.getKind() == TypeKind.DECLARED
+                    && types.asElement(each) instanceof TypeElement parent) {
+                all.add(types.erasure(parent.asType()));
+                all.addAll(supertypes(parent, types));
+            } else {
+                all.add(each);
+            }
+        }
+        return all;
+    }
+
+    private static boolean has(List<TypeMirror> types, Class<?> wanted) {
+        return types.stream().map(TypeMirror::toString).anyMatch(wanted.getName()::equals);
+    }
+}

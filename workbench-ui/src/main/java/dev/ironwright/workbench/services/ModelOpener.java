@@ -1,0 +1,33 @@
+package dev.ironwright.workbench.services;
+
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Loads models with the window's class path or, if it has none, with that of an opened trace.
+final class ModelOpener implements Services.Opener {
+
+    private final List<Path> classPath;
+    private final Map<String, List<Path>> fromTraces = new ConcurrentHashMap<>();
+
+    ModelOpener(List<Path> classPath) {
+        this.classPath = List.copyOf(classPath);
+    }
+
+    @Override
+    public Loaded open(String spec) {
+        return Loader.load(spec, fromTraces.getOrDefault(spec, classPath));
+    }
+
+    @Override
+    public Loaded open(String spec, List<Path> libraries) {
+        if (classPath.isEmpty() && !libraries.isEmpty()) {
+            fromTraces.put(spec, libraries);
+        }
+        return open(spec);
+    }
+}
