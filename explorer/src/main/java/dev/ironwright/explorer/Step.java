@@ -13,6 +13,15 @@ import java.util.Set;
 /// A transition between two states.
 public sealed interface Step {
 
+    /// True for a crash, a partition, and the loss or duplication of a packet. A fault need not
+    /// happen, so a state in which only faults are possible makes no progress.
+    default boolean isFault() {
+        return switch (this) {
+            case Drop _, Duplicate _, Crash _, Partition _ -> true;
+            case Taken _, Shared _, Restart _, Heal _, Tick _ -> false;
+        };
+    }
+
     /// A host took an action.
     ///
     /// @param received the packet that it received, when it did

@@ -66,7 +66,7 @@ public sealed interface Verdict {
         DISK,
         /// Somebody stopped it.
         CANCELLED,
-        /// Some behaviours leave what a constraint allows, and what they do for ever is not known.
+        /// A liveness result depends on a constraint, a step constraint or the last clock tick.
         CONSTRAINT
     }
 

@@ -129,8 +129,8 @@ final class Executions {
 
     private void assertStuck(Trace trace) {
         assertWithinBounds(trace);
-        assertEquals(List.of(), stepper.successors(trace.last()));
-        assertEquals(List.of(), steps.after(state(trace.last())));
+        assertTrue(stepper.successors(trace.last()).stream().allMatch(it -> it.step().isFault()));
+        assertTrue(steps.after(state(trace.last())).stream().noneMatch(Steps.Next::isProgress));
         assertFalse(claims.isFinal(trace.last()));
     }
 

@@ -75,6 +75,7 @@ class CheckTest {
                         "leftOut",
                         "beyond",
                         "stoppedByClocks",
+                        "boundedBy",
                         "violations",
                         "undecided"),
                 List.copyOf(json.keySet()));

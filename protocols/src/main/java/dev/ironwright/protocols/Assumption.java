@@ -2,4 +2,11 @@ package dev.ironwright.protocols;
 
 /// Something else that a [Setup] says of a protocol as a whole.
 public sealed interface Assumption
-        permits Setup.PairAgreement, Setup.Symmetry, Fairness, Faults, Clients, Programs {}
+        permits Setup.PairAgreement,
+                Setup.Symmetry,
+                Fairness,
+                Faults,
+                Clients,
+                Programs,
+                Capacity,
+                AssumedBound {}

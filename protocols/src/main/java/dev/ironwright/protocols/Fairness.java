@@ -54,6 +54,12 @@ public sealed interface Fairness extends Assumption {
     /// A clock that can tick again and again ticks again and again: time goes on.
     record Clocks() implements Fairness {}
 
+    /// Every crashed host eventually restarts.
+    record Restart() implements Fairness {}
+
+    /// Every partition eventually heals.
+    record Healing() implements Fairness {}
+
     /// Every host tries all its actions in turn, so that each of them is weakly fair.
     record RoundRobin() implements Fairness {}
 }

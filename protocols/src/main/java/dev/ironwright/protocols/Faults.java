@@ -7,9 +7,12 @@ import dev.ironwright.protocols.internal.RepeatedSettings;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// What may go wrong, and how often in one execution; immutable, each method gives a new one.
 ///
@@ -43,7 +46,30 @@ public record Faults(
     /// How often hosts of a role may crash, and what survives it.
     ///
     /// @param survives the state after a crash: what is volatile is as it was at the start
-    public record Crashes<H>(Class<H> state, int most, UnaryOperator<H> survives) {}
+    /// @param choices all possible states after a crash, if there are several; `survives` then
+    ///     returns the first
+    public record Crashes<H>(
+            Class<H> state,
+            int most,
+            UnaryOperator<H> survives,
+            Optional<Function<H, List<H>>> choices) {
+
+        /// Crashes with a single outcome.
+        public Crashes(Class<H> state, int most, UnaryOperator<H> survives) {
+            this(state, most, survives, Optional.empty());
+        }
+
+        /// Returns the distinct states in which a crash can leave a host.
+        public List<H> outcomes(H before) {
+            var all =
+                    choices.isPresent()
+                            ? choices.get().apply(before).stream()
+                            : Stream.of(survives.apply(before));
+            return all.map(it -> Objects.requireNonNull(it, "what survives is null"))
+                    .distinct()
+                    .toList();
+        }
+    }
 
     /// Clocks, one for each host.
     ///
@@ -87,8 +113,20 @@ public record Faults(
     /// Hosts of this role may crash, so often in all. Until it restarts a crashed host takes no step
     /// and the packets to it wait; its state is from the crash on what survives of it.
     public <H> Faults crashes(Class<H> state, int most, UnaryOperator<H> survives) {
+        return adding(new Crashes<>(state, most, survives));
+    }
+
+    /// Like [#crashes(Class, int, UnaryOperator)], but a crash leaves any one of several states,
+    /// for example with or without a write that was not yet synced. The list must not be empty.
+    public <H> Faults crashesOneOf(Class<H> state, int most, Function<H, List<H>> outcomes) {
+        return adding(
+                new Crashes<>(
+                        state, most, it -> outcomes.apply(it).getFirst(), Optional.of(outcomes)));
+    }
+
+    private Faults adding(Crashes<?> added) {
         var all = new ArrayList<>(crashes);
-        all.add(new Crashes<>(state, most, survives));
+        all.add(added);
         return new Faults(all, drops, duplicates, partitions, clocks, kinds);
     }
 

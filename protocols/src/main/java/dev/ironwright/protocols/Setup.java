@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The hosts, the network and the initial states of a protocol; immutable, each method gives a new one.
@@ -72,18 +71,6 @@ public record Setup(
         public Agreement(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
             this(one, other, holds, Optional.empty());
         }
-
-        boolean holdsFor(List<?> starts) {
-            return IntStream.range(0, starts.size())
-                    .filter(i -> one.isInstance(starts.get(i)))
-                    .allMatch(i ->
-                            IntStream.range(0, starts.size())
-                                    .filter(j -> j != i && other.isInstance(starts.get(j)))
-                                    .allMatch(j ->
-                                            holds.test(
-                                                    one.cast(starts.get(i)),
-                                                    other.cast(starts.get(j)))));
-        }
     }
 
     /// What is true of the starts of every two hosts of a role, the first of them given first.
@@ -91,21 +78,7 @@ public record Setup(
     /// @param written where the model says so, when that is known
     public record PairAgreement<H>(
             Class<H> role, BiPredicate<At<H>, At<H>> holds, Optional<StackTraceElement> written)
-            implements Assumption {
-
-        boolean holdsFor(List<HostId> hosts, List<?> starts) {
-            var all = new ArrayList<At<H>>();
-            for (int i = 0; i < hosts.size(); i++) {
-                if (hosts.get(i).role().equals(Role.nameOf(role))) {
-                    all.add(new At<>(hosts.get(i), role.cast(starts.get(i))));
-                }
-            }
-            return IntStream.range(0, all.size())
-                    .allMatch(i ->
-                            all.subList(i + 1, all.size()).stream()
-                                    .allMatch(later -> holds.test(all.get(i), later)));
-        }
-    }
+            implements Assumption {}
 
     /// What may be exchanged everywhere in a state without making a difference.
     public sealed interface Symmetry extends Assumption {
@@ -167,6 +140,12 @@ public record Setup(
     public Setup over(Network kind) {
         RepeatedSettings.replaces(network != kind && network != new Setup().network, "over");
         return new Setup(roles, kind, shared, ghost, agreements, assumptions);
+    }
+
+    /// Limits the packets in flight from one host to another: a step that exceeds it is blocked.
+    public Setup capacity(int packets) {
+        RepeatedSettings.replaces(Capacity.of(this).isPresent(), "capacity");
+        return assuming(List.of(new Capacity(packets)));
     }
 
     /// There are shared variables, which start with one of these values.
@@ -285,6 +264,29 @@ public record Setup(
         return assuming(List.of(new Fairness.Clocks()));
     }
 
+    /// Every crashed host eventually restarts.
+    public Setup fairRestart() {
+        return assuming(List.of(new Fairness.Restart()));
+    }
+
+    /// Every partition eventually heals.
+    public Setup fairHealing() {
+        return assuming(List.of(new Fairness.Healing()));
+    }
+
+    /// Declares these constraints or step constraints to be [assumptions][AssumedBound].
+    @SafeVarargs
+    @SuppressWarnings("varargs") // they are copied
+    public final Setup assume(String reason, Class<? extends Claim>... bounds) {
+        return assuming(
+                Stream.of(bounds).map(it -> new AssumedBound(Optional.of(it), reason)).toList());
+    }
+
+    /// Declares the end of time at the clocks' last tick to be an [assumption][AssumedBound].
+    public Setup assumeLastTick(String reason) {
+        return assuming(List.of(new AssumedBound(Optional.empty(), reason)));
+    }
+
     /// Every host tries all its actions in turn.
     public Setup roundRobin() {
         return assuming(List.of(new Fairness.RoundRobin()));
@@ -367,7 +369,7 @@ public record Setup(
         return new Setup(roles, network, shared, ghost, agreements, all);
     }
 
-    private <T> List<T> assumed(Class<T> kind) {
+    <T> List<T> assumed(Class<T> kind) {
         return assumptions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 

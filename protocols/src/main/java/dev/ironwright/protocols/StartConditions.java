@@ -2,6 +2,7 @@ package dev.ironwright.protocols;
 
 import dev.ironwright.protocols.Setup.PairAgreement;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,13 +28,13 @@ record StartConditions(Setup setup) {
 
     private Stream<Where> wheres() {
         return Stream.concat(
-                setup.agreements().stream().map(each -> new Where(each.written(), each::holdsFor)),
+                setup.agreements().stream()
+                        .map(each -> new Where(each.written(), starts -> holds(each, starts))),
                 setup.assumptions().stream()
                         .filter(PairAgreement.class::isInstance)
                         .<PairAgreement<?>>map(PairAgreement.class::cast)
                         .map(each ->
-                                new Where(
-                                        each.written(), starts -> each.holdsFor(hosts(), starts))));
+                                new Where(each.written(), starts -> holds(each, hosts(), starts))));
     }
 
     /// All hosts, role by role.
@@ -42,5 +43,36 @@ record StartConditions(Setup setup) {
                 .flatMap(role ->
                         IntStream.range(0, role.hosts()).mapToObj(i -> new HostId(role.name(), i)))
                 .toList();
+    }
+
+    private static <A, B> boolean holds(Setup.Agreement<A, B> agreement, List<?> starts) {
+        var one = agreement.one();
+        var other = agreement.other();
+        for (int i = 0; i < starts.size(); i++) {
+            for (int j = 0; j < starts.size() && one.isInstance(starts.get(i)); j++) {
+                if (j != i
+                        && other.isInstance(starts.get(j))
+                        && !agreement
+                                .holds()
+                                .test(one.cast(starts.get(i)), other.cast(starts.get(j)))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static <H> boolean holds(
+            Setup.PairAgreement<H> agreement, List<HostId> hosts, List<?> starts) {
+        var all = new ArrayList<At<H>>();
+        for (int i = 0; i < hosts.size(); i++) {
+            if (hosts.get(i).role().equals(Setup.Role.nameOf(agreement.role()))) {
+                all.add(new At<>(hosts.get(i), agreement.role().cast(starts.get(i))));
+            }
+        }
+        return IntStream.range(0, all.size())
+                .allMatch(i ->
+                        all.subList(i + 1, all.size()).stream()
+                                .allMatch(later -> agreement.holds().test(all.get(i), later)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.analysis;
 
 import dev.ironwright.explorer.Disabled;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.environment.Conditions;
 import dev.ironwright.explorer.environment.Ticks;
 import dev.ironwright.explorer.rows.Channel;
@@ -39,6 +40,7 @@ public final class Explanations {
             Arrays.stream(rows, 0, n)
                     .flatMap(row -> Arrays.stream(row.skipped))
                     .forEach(cell -> all.add(skipped(cell)));
+            Arrays.stream(rows, 0, n).forEach(row -> blocked(row, all));
             for (int host = 0; host < tables.hosts(); host++) {
                 if (isUp(state, host)) {
                     withoutPacket(state, host, all);
@@ -49,6 +51,22 @@ public final class Explanations {
             }
         }
         return List.copyOf(all);
+    }
+
+    /// Adds the actions of which a full channel blocks every outcome.
+    private static void blocked(Row row, List<Disabled> into) {
+        for (var cell : row.cells) {
+            if (!cell.moves().isEmpty()
+                    && cell.moves().stream().allMatch(move -> row.blocked.contains(move.event()))
+                    && cell.moves().getFirst().event().step() instanceof Step.Taken step) {
+                into.add(
+                        new Disabled(
+                                Optional.of(step.host()),
+                                step.action(),
+                                step.received(),
+                                "a channel that it sends on is full"));
+            }
+        }
     }
 
     private boolean isUp(int[] state, int host) {

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
+import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
@@ -11,6 +12,7 @@ import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
@@ -35,6 +37,9 @@ public final class PartialOrderSupport {
         if (instance.setup().faults().happen()) {
             return Optional.of("faults and clocks ask all hosts for one budget");
         }
+        if (Capacity.of(instance.setup()).isPresent()) {
+            return Optional.of("a full channel blocks its sender");
+        }
         for (var action : instance.actions()) {
             if (action.type().isOfNoHost() || action.action() instanceof HostSharedAction<?, ?>) {
                 return Optional.of("hosts share variables");
@@ -50,6 +55,25 @@ public final class PartialOrderSupport {
                 .filter(claim -> PRESERVED.stream().noneMatch(claim::is))
                 .findFirst()
                 .map(PartialOrderSupport::sees);
+    }
+
+    /// True if losing a packet can end a deadlock, by unblocking a queue or by making the state
+    /// final. The reduction only preserves states without any step, so it could miss that deadlock.
+    public static boolean lossCanEndDeadlock(Instance instance) {
+        var network = instance.setup().network();
+        return network.loses()
+                && (network.ordered()
+                        || instance.model().claims().stream()
+                                .filter(claim -> claim.is(Final.class))
+                                .flatMap(claim -> claim.components().stream())
+                                .anyMatch(PartialOrderSupport::readsPackets));
+    }
+
+    private static boolean readsPackets(Component component) {
+        return component instanceof Component.Packets
+                || component instanceof Component.AllPackets
+                || component instanceof Component.Inboxes
+                || component instanceof Component.Abstraction;
     }
 
     private static String sees(ClaimType claim) {

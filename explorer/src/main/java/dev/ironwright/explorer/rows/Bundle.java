@@ -13,6 +13,7 @@ public final class Bundle {
     private final int size;
 
     private final int moves;
+    private final boolean progresses;
     private final int[] moveRows;
     private final int[] transitions;
     private final long[] hosts;
@@ -25,13 +26,16 @@ public final class Bundle {
         ordinals = new int[rows.length];
         int transition = 0;
         int moving = 0;
+        boolean progress = false;
         for (int r = 0; r < rows.length; r++) {
             ordinals[r] = transition;
             transition += rows[r].size;
             moving += rows[r].moving.length;
+            progress = progress || rows[r].progresses();
         }
         size = transition;
         moves = moving;
+        progresses = progress;
         moveRows = new int[moves];
         transitions = new int[moves];
         hosts = new long[moves];
@@ -105,5 +109,10 @@ public final class Bundle {
     /// True when it does more, which depends on the state; see [Tables#changeBeyond].
     public boolean isOpen(int move) {
         return open[move];
+    }
+
+    /// True if some transition is not a fault.
+    public boolean progresses() {
+        return progresses;
     }
 }

@@ -46,6 +46,7 @@ public final class Channel {
     private final Set<Class<?>> kinds = new HashSet<>();
     private final Runnable newKind;
     private volatile int[] matters = new int[16];
+    private volatile int[] lengths = new int[16];
     private final long salt;
     private volatile long[] words = new long[16];
 
@@ -111,6 +112,11 @@ public final class Channel {
     /// The rows of this channel's contents and the environment's states.
     public RowMap disturbed() {
         return disturbed;
+    }
+
+    /// The number of packets in a content. Needs no lock.
+    public int length(int content) {
+        return lengths[content];
     }
 
     /// The message ids of a content.
@@ -230,8 +236,10 @@ public final class Channel {
         if (id == words.length) {
             words = Arrays.copyOf(words, 2 * id);
             matters = Arrays.copyOf(matters, 2 * id);
+            lengths = Arrays.copyOf(lengths, 2 * id);
         }
         words[id] = wordOf(content);
+        lengths[id] = content.length();
         contents.add(content);
         ids.put(content, id);
         int decides = whatMatters(content, id);

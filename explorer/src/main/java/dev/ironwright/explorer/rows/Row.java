@@ -8,7 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /// All that can happen to one combination of ids that some action reads: a list of transitions.
 ///
@@ -56,6 +60,13 @@ public final class Row {
     /// The cells that answered with a reason why not.
     public final LocalCell[] skipped;
 
+    /// All cells that the row was built from.
+    public final List<LocalCell> cells;
+
+    /// The steps that are blocked because a channel is full.
+    public final List<Event> blocked;
+
+    private volatile @Nullable Map<BitSet, Row> views;
     private final boolean observed;
     private @Nullable Bundle alone;
     private boolean met;
@@ -74,8 +85,50 @@ public final class Row {
         delta = Arrays.copyOf(from.delta, size);
         events = Arrays.copyOf(from.events, size);
         skipped = from.skipped.toArray(new LocalCell[0]);
+        cells = List.copyOf(from.cells);
+        blocked = List.of();
         observed = from.observed;
         moving = movingOnes();
+    }
+
+    private Row(Row whole, BitSet removed) {
+        id = whole.id;
+        host = whole.host;
+        channel = whole.channel;
+        other = whole.other;
+        inbox = whole.inbox;
+        again = whole.again;
+        int[] kept = IntStream.range(0, whole.size).filter(t -> !removed.get(t)).toArray();
+        size = kept.length;
+        code = whole.code;
+        start = IntStream.of(kept).map(t -> whole.start[t]).toArray();
+        delta = IntStream.of(kept).mapToLong(t -> whole.delta[t]).toArray();
+        events = IntStream.of(kept).mapToObj(whole::event).toArray(Event[]::new);
+        skipped = whole.skipped;
+        cells = whole.cells;
+        blocked = removed.stream().mapToObj(whole::event).toList();
+        observed = whole.observed;
+        moving = movingOnes();
+    }
+
+    /// Returns a view with the same id in which the given transitions are blocked.
+    public Row blocking(BitSet transitions) {
+        var known = views;
+        if (known == null) {
+            known = new ConcurrentHashMap<>();
+            views = known;
+        }
+        return known.computeIfAbsent(transitions, removed -> new Row(this, removed));
+    }
+
+    /// True if some transition is not a fault.
+    public boolean progresses() {
+        for (var event : events) {
+            if (!event.step().isFault()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private int[] movingOnes() {

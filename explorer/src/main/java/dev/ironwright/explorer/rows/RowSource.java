@@ -71,6 +71,11 @@ public final class RowSource {
         return new RowSource(more, admitted, host, sender, partner);
     }
 
+    /// The host that acts, or -1.
+    public int host() {
+        return host;
+    }
+
     /// The number of slots that decide which row it is.
     public int slots() {
         return slots.length;

@@ -3,6 +3,7 @@ package dev.ironwright.explorer.search;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.PairAction;
 
 /// Finds independent steps, which lead to the same state in either order, so that the search takes
@@ -29,6 +30,7 @@ public final class Commuting {
                 && !tables.hasShared()
                 && !tables.hasGhost()
                 && !tables.hasEnvironment()
+                && Capacity.of(tables.instance().setup()).isEmpty()
                 && tables.instance().actions().stream()
                         .noneMatch(bound -> bound.action() instanceof PairAction<?, ?>);
     }

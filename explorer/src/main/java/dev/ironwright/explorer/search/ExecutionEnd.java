@@ -17,7 +17,7 @@ sealed interface ExecutionEnd {
     /// @param goal its place in [Monitor#goalNames]
     record Meets(int goal) implements ExecutionEnd {}
 
-    /// In the last state nothing is enabled, and it is not final.
+    /// In the last state nothing but a fault is enabled, and it is not final.
     record Stuck() implements ExecutionEnd {}
 
     /// The first claim that a state breaks, or the step to it, or [Monitor#NONE].
@@ -31,12 +31,12 @@ sealed interface ExecutionEnd {
         return Math.min(claim, byStep);
     }
 
-    /// True when nothing can happen in a state that is not final.
+    /// True when nothing but a fault can happen in a state that is not final.
     static boolean isStuck(Tables tables, Monitor monitor, int[] state) {
         var rows = new Row[tables.rowsAtMost()];
         int n = tables.rowsOf(state, rows);
         for (int r = 0; r < n; r++) {
-            if (rows[r].size() > 0) {
+            if (rows[r].progresses()) {
                 return false;
             }
         }

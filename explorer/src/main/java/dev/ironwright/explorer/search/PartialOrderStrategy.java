@@ -105,6 +105,9 @@ final class PartialOrderStrategy {
         if (plan.symmetry() == Plan.Symmetry.ON) {
             return Optional.of("symmetry reduction is on");
         }
+        if (plan.deadlock() && PartialOrderSupport.lossCanEndDeadlock(tables.instance())) {
+            return Optional.of("the loss of a packet could hide a deadlock");
+        }
         return monitor.sight().isEmpty()
                 ? Optional.of("what is looked for may see every step")
                 : PartialOrderSupport.obstacle(tables.instance());

@@ -146,10 +146,14 @@ public final class RandomWalks {
                     && path.states().size() < plan.maxDepth()
                     && !control.stopped()
                     && !late.getAsBoolean()) {
-                if (!step()) {
-                    return plan.deadlock() && ExecutionEnd.isStuck(tables, monitor, path.last())
-                            ? Optional.of(new ExecutionEnd.Stuck())
-                            : Optional.empty();
+                var open = open();
+                if (plan.deadlock()
+                        && open.stream().noneMatch(step -> step.row.progresses())
+                        && ExecutionEnd.isStuck(tables, monitor, path.last())) {
+                    return Optional.of(new ExecutionEnd.Stuck());
+                }
+                if (!step(open)) {
+                    return Optional.empty();
                 }
                 broken = ExecutionEnd.broken(monitor, next);
                 met |= monitor.goals(next);
@@ -168,8 +172,7 @@ public final class RandomWalks {
 
         /// Takes a step, but into no state that a constraint leaves out unless a claim is false there;
         /// false when there is none.
-        private boolean step() {
-            var open = open();
+        private boolean step(List<Open> open) {
             while (!open.isEmpty()) {
                 var step = open.remove(choice(open));
                 tables.apply(path.last(), step.row, step.transition, next);

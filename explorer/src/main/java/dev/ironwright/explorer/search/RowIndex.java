@@ -176,6 +176,16 @@ final class RowIndex {
         return enabled;
     }
 
+    /// True if some transition is not a fault.
+    boolean progresses() {
+        for (int i = 0; i < count; i++) {
+            if (found[i].progresses()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void add(Counted bundle) {
         tally.visit(bundle);
         add(bundle.rows);

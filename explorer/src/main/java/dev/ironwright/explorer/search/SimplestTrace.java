@@ -187,7 +187,7 @@ final class SimplestTrace {
                 event.step() instanceof Step.Taken taken
                         ? tables.instance().indexOf(taken.host())
                         : -1;
-        int fault = isFault(event.step()) ? 1 : 0;
+        int fault = event.step().isFault() ? 1 : 0;
         for (var way : from.best.values()) {
             int last = host < 0 ? way.last : host;
             int change = way.last >= 0 && last != way.last ? 1 : 0;
@@ -195,14 +195,6 @@ final class SimplestTrace {
                     new Link(way.cost + change + fault, way.faults + fault, last, way, to, event);
             to.best.merge(last, link, (one, other) -> BEST.compare(one, other) <= 0 ? one : other);
         }
-    }
-
-    /// What the environment does against the protocol; what it mends and the time are none.
-    static boolean isFault(Step step) {
-        return switch (step) {
-            case Step.Drop _, Step.Duplicate _, Step.Crash _, Step.Partition _ -> true;
-            case Step.Taken _, Step.Shared _, Step.Restart _, Step.Heal _, Step.Tick _ -> false;
-        };
     }
 
     private Path path(Link end) {

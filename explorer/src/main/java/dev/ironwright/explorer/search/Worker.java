@@ -185,7 +185,7 @@ class Worker {
             }
             collect(parent, bundle, ordinal, own, asleep);
         }
-        if (found.enabled() == 0 && deadlock && !monitor.isFinal(state)) {
+        if (deadlock && !found.progresses() && !monitor.isFinal(state)) {
             if (tables.waitsForClocks(state)) {
                 tally.stop();
             } else {

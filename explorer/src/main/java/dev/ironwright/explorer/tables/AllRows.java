@@ -5,6 +5,7 @@ import dev.ironwright.explorer.environment.Ticks;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
+import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.model.Instance.BoundAction;
 
@@ -23,9 +24,12 @@ public final class AllRows {
     private final List<Rows> byTick = new ArrayList<>();
     private final List<HostsReader> hostsReaders;
     private final @Nullable EnvironmentRows environment;
+    private final @Nullable FullChannels fullChannels;
 
     AllRows(Tables tables, Cells cells, int many) {
         this.tables = tables;
+        var capacity = Capacity.of(tables.instance().setup());
+        fullChannels = capacity.isPresent() ? new FullChannels(tables, capacity.getAsInt()) : null;
         list = new RowList(cells, many);
         var clocks = tables.instance().setup().faults().clocks();
         int ticks = clocks.map(each -> each.last() + 1).orElse(0);
@@ -67,12 +71,19 @@ public final class AllRows {
 
     /// See [Tables#rowsOf].
     int of(int[] state, Row[] into) {
-        return environment == null ? anytime.of(state, into) : environment.of(state, into);
+        int n = environment == null ? anytime.of(state, into) : environment.of(state, into);
+        if (fullChannels != null) {
+            for (int r = 0; r < n; r++) {
+                into[r] = fullChannels.restrict(into[r], state);
+            }
+        }
+        return n;
     }
 
     /// See [Tables#rowSources].
     List<RowSource> sources() {
-        return environment == null ? anytime.sources() : environment.sources();
+        var all = environment == null ? anytime.sources() : environment.sources();
+        return fullChannels == null ? all : all.stream().map(fullChannels::restrict).toList();
     }
 
     /// True when some action of this host receives the message.

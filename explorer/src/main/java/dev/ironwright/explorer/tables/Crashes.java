@@ -10,9 +10,10 @@ import dev.ironwright.protocols.model.UsualCause;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What survives when hosts crash. Callers hold the lock of the tables.
@@ -24,11 +25,12 @@ final class Crashes {
     private final Tables tables;
     private final Instance instance;
     private final List<Optional<Faults.Crashes<?>>> byHost;
-    private final PairMap survivors = new PairMap();
+    private final PairMap indexes = new PairMap();
+    private final List<Crash> known = new ArrayList<>();
     private final Queue<Crash> unchecked = new ArrayDeque<>();
 
     /// A host that crashes in this state, and what is left.
-    private record Crash(int host, int before, int after) {}
+    private record Crash(int host, int before, List<Integer> after) {}
 
     Crashes(Tables tables) {
         this.tables = tables;
@@ -48,28 +50,31 @@ final class Crashes {
                 .toArray();
     }
 
-    /// The id of the state that a host is left in when it crashes in this one.
-    int survivor(int host, int state) {
-        int known = survivors.get(host, state);
-        if (known != PairMap.ABSENT) {
-            return known;
+    /// The ids of the states in which a crash in this state can leave a host.
+    List<Integer> survivors(int host, int state) {
+        int index = indexes.get(host, state);
+        if (index != PairMap.ABSENT) {
+            return known.get(index).after;
         }
         var states = tables.states(host);
-        int after = states.id(survivor(byHost.get(host).orElseThrow(), states.value(state)));
-        survivors.put(host, state, after);
-        unchecked.add(new Crash(host, state, after));
-        return after;
+        var outcomes = outcomes(byHost.get(host).orElseThrow(), states.value(state));
+        var crash = new Crash(host, state, outcomes.stream().map(states::id).toList());
+        indexes.put(host, state, known.size());
+        known.add(crash);
+        unchecked.add(crash);
+        return crash.after;
     }
 
     /// Every crash that was asked about.
     List<HostCrash> all() {
         var all = new ArrayList<HostCrash>();
-        survivors.forEach((host, before, after) -> {
-            var states = tables.states(host);
-            all.add(
-                    new HostCrash(
-                            instance.hosts().get(host), states.value(before), states.value(after)));
-        });
+        for (var crash : known) {
+            var states = tables.states(crash.host);
+            var host = instance.hosts().get(crash.host);
+            for (int after : crash.after) {
+                all.add(new HostCrash(host, states.value(crash.before), states.value(after)));
+            }
+        }
         return all;
     }
 
@@ -90,8 +95,9 @@ final class Crashes {
         var images = exchange.images();
         int host = images.host(crash.host);
         int before = images.id(crash.host, crash.before);
-        int after = survivor(host, before);
-        if (after != images.id(crash.host, crash.after)) {
+        var after = survivors(host, before);
+        var expected = crash.after.stream().map(id -> images.id(crash.host, id)).toList();
+        if (!Set.copyOf(after).equals(Set.copyOf(expected))) {
             throw AsymmetryMistake.differs(
                     instance.model().type(),
                     "a crash treats interchangeable hosts or values differently",
@@ -107,11 +113,13 @@ final class Crashes {
                 .formatted(
                         instance.hosts().get(crash.host),
                         states.value(crash.before),
-                        states.value(crash.after));
+                        crash.after.stream()
+                                .map(id -> states.value(id).toString())
+                                .collect(Collectors.joining(" or ")));
     }
 
     /// Asked twice, as every step is: what survives depends on the state alone.
-    private <H> H survivor(Faults.Crashes<H> crash, Object state) {
+    private <H> List<H> outcomes(Faults.Crashes<H> crash, Object state) {
         var first = ask(crash, state);
         var again = ask(crash, state);
         if (!first.equals(again)) {
@@ -123,17 +131,22 @@ final class Crashes {
                             "A clock, randomness, or a static variable.")
                     .asException();
         }
+        if (first.isEmpty()) {
+            throw new Mistake(
+                            Mistake.Kind.MALFORMED,
+                            Mistake.Site.of(instance.model().type(), "setup"),
+                            "a crash has no outcome: state=" + state,
+                            "Return at least one state from the function given to `crashesOneOf`.")
+                    .asException();
+        }
         return first;
     }
 
-    private <H> H ask(Faults.Crashes<H> crash, Object state) {
+    private <H> List<H> ask(Faults.Crashes<H> crash, Object state) {
         return tables.ask(
                 instance.model().type(),
                 "setup",
-                () ->
-                        Objects.requireNonNull(
-                                crash.survives().apply(crash.state().cast(state)),
-                                "what survives is null"),
+                () -> crash.outcomes(crash.state().cast(state)),
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,

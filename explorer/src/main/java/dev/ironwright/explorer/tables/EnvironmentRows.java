@@ -167,13 +167,15 @@ final class EnvironmentRows {
             var row = builder(host, -1);
             var name = instance.hosts().get(host);
             var states = tables.states(host);
-            int next = crashes.survivor(host, state);
+            var survivors = crashes.survivors(host, state);
             var now = environments.value(id);
             int after = environments.id(Environments.crashed(now, name));
-            row.add(
-                    Row.Target.of(next, -1, after),
-                    states.word(next) - states.word(state) + change(id, after),
-                    event(new Step.Crash(name)));
+            for (int next : survivors) {
+                row.add(
+                        Row.Target.of(next, -1, after),
+                        states.word(next) - states.word(state) + change(id, after),
+                        event(new Step.Crash(name)));
+            }
             var built = list.put(crashRows.get(host), state, id, row);
             return ofHosts.getFirst().told(Question.CRASH, host, state, id, built);
         }

@@ -44,10 +44,12 @@ record Accidents(Instance instance) {
                 budget.put(host.role(), left - 1);
                 var down = new HashSet<>(now.down());
                 down.add(host);
-                var survivor = crashes.survives().apply(crashes.state().cast(state.host(i)));
+                var before = crashes.state().cast(state.host(i));
                 var spent = with(now.left(), budget, 0, 0, 0);
                 var next = new Environment(spent, down, now.groups(), now.clocks());
-                all.add(new Next(new Step.Crash(host), state.with(i, survivor).with(next)));
+                for (var survivor : crashes.outcomes(before)) {
+                    all.add(new Next(new Step.Crash(host), state.with(i, survivor).with(next)));
+                }
             }
         }
         return all;

@@ -22,7 +22,8 @@ public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
             @Default("0") int partitions,
             @Default("true") boolean shared,
             @Default("true") boolean ghost,
-            @Default("1000") int rarity) {
+            @Default("1000") int rarity,
+            @Default("0") int capacity) {
 
         SplittableRandom about(Object... question) {
             return new Dice(seed).about(question);
@@ -74,12 +75,14 @@ public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
                         : new Faults.Partition[] {Faults.Partition.COMPLETE};
         var faults =
                 new Faults()
-                        .crashes(Walker.class, dice.nextInt(3), walker -> survivor(bounds, walker))
+                        .crashesOneOf(
+                                Walker.class, dice.nextInt(3), walker -> survivors(bounds, walker))
                         .crashes(Keeper.class, dice.nextInt(2), forgets)
                         .drops(dice.nextInt(2))
                         .duplicates(dice.nextInt(2))
                         .partitions(bounds.partitions, kinds[0], kinds);
-        return written.faults(faults)
+        var limited = bounds.capacity > 0 ? written.capacity(bounds.capacity) : written;
+        return limited.faults(faults)
                 .clocks(Math.max(0, dice.nextInt(4) - 1), Math.max(1, dice.nextInt(3)));
     }
 
@@ -88,8 +91,9 @@ public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
         return bounds.about("send", at.self()).nextBoolean() ? start.send(at.next(), first) : start;
     }
 
-    private static Walker survivor(Bounds bounds, Walker walker) {
-        return new Walker(bounds.about("survivor", walker).nextInt(2));
+    private static List<Walker> survivors(Bounds bounds, Walker walker) {
+        var dice = bounds.about("survivor", walker);
+        return List.of(new Walker(dice.nextInt(2)), new Walker(dice.nextInt(2)));
     }
 
     private static <S> Outcome<S> thrown(

@@ -28,12 +28,20 @@ public final class FaultyProtocols {
         var rarities = new int[] {20, 300, 1_000_000};
         var bounds =
                 Map.of(
-                        "seed", String.valueOf(seed),
-                        "walkers", String.valueOf(1 + dice.nextInt(2)),
-                        "partitions", String.valueOf(parts ? 1 : 0),
-                        "shared", String.valueOf(shared),
-                        "ghost", String.valueOf(ghost),
-                        "rarity", String.valueOf(rarities[dice.nextInt(rarities.length)]));
+                        "seed",
+                        String.valueOf(seed),
+                        "walkers",
+                        String.valueOf(1 + dice.nextInt(2)),
+                        "partitions",
+                        String.valueOf(parts ? 1 : 0),
+                        "shared",
+                        String.valueOf(shared),
+                        "ghost",
+                        String.valueOf(ghost),
+                        "capacity",
+                        String.valueOf(network.consumes() ? Math.floorMod(seed, 3) : 0),
+                        "rarity",
+                        String.valueOf(rarities[dice.nextInt(rarities.length)]));
         var actions =
                 EVERYTHING.actions().stream()
                         .filter(action -> shared || action.shared().isEmpty())

@@ -142,7 +142,10 @@ public final class ReferenceExplorer {
 
     private void expand(State state, List<State> next) {
         var after = steps.after(state);
-        boolean stuck = after.isEmpty() && !claims.isFinal(state) && !steps.waitForClocks(state);
+        boolean stuck =
+                after.stream().noneMatch(Steps.Next::isProgress)
+                        && !claims.isFinal(state)
+                        && !steps.waitForClocks(state);
         if (stuck && plan.deadlock()) {
             findings.add(new Finding(depth, Optional.empty()));
         }

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
@@ -69,7 +70,29 @@ public final class Steps {
     private record Way(Outcome.Move<?> move, Step.Taken step) {}
 
     /// A step and the state it leads to, which may be the one it came from.
-    public record Next(Step step, State state) {}
+    public record Next(Step step, State state) {
+
+        /// True for an action, a recovery or a tick.
+        public boolean isProgress() {
+            return !(step instanceof Step.Environmental)
+                    || step instanceof Step.Restart
+                    || step instanceof Step.Heal
+                    || step instanceof Step.Tick;
+        }
+
+        boolean overfills(int capacity) {
+            List<Packet<?>> added =
+                    switch (step) {
+                        case Step.Taken taken -> taken.sent();
+                        case Step.Duplicate copy -> List.of(copy.packet());
+                        default -> List.of();
+                    };
+            var routes = state.wire().packets().stream().map(Wire.Queues.Route::of).toList();
+            return added.stream()
+                    .map(Wire.Queues.Route::of)
+                    .anyMatch(route -> routes.stream().filter(route::equals).count() > capacity);
+        }
+    }
 
     /// Every choice of a start for every host and the shared variables; equal ones come repeatedly.
     public List<State> initial() {
@@ -142,6 +165,7 @@ public final class Steps {
                     .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
         }
         all.addAll(new Accidents(instance).after(state));
+        Capacity.of(instance.setup()).ifPresent(most -> all.removeIf(next -> next.overfills(most)));
         return all;
     }
 

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.liveness.Liveness;
 import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.Warnings;
 import dev.ironwright.invariants.scenario.Replay;
 import dev.ironwright.invariants.scenario.Scenario;
@@ -178,6 +179,10 @@ public final class ProtocolCheck {
             var message = new FailureMessage(spec(), loaded, report).text(wanted);
             throw new AssertionFailedError(
                     message, wanted.toString(), Expectation.found(report.verdict()));
+        }
+        var bounds = new ModelBounds(instance).sentences();
+        if (!bounds.isEmpty()) {
+            System.err.println(spec() + ": " + report.verdict().label() + "." + bounds);
         }
     }
 

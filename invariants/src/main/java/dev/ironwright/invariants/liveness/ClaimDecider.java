@@ -6,6 +6,8 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Decides each claim about behaviours, and says what its verdict rests on.
@@ -17,6 +19,7 @@ final class ClaimDecider {
     private final StateGraph graph;
     private final List<Fairness> fairness;
     private final LassoDecider lassoDecider;
+    private boolean scanned;
 
     ClaimDecider(StateGraph graph, List<Fairness> fairness) {
         this.graph = graph;
@@ -39,10 +42,32 @@ final class ClaimDecider {
     }
 
     private ClaimResult decided(ClaimType type) {
-        var result = lassoDecider.decide(type, fairness);
-        boolean holds = result.answer() instanceof BehaviourAnswer.Holds;
-        var found = holds ? result.withUnneeded(unneeded(type)) : result;
-        return type.is(Chain.class) ? withLinks(type, found) : found;
+        var awaitingTime = lassoDecider.awaitingTime(type);
+        graph.awaitTimeIn(awaitingTime);
+        var decided = lassoDecider.decide(type, fairness);
+        var result = type.is(Chain.class) ? withLinks(type, decided) : decided;
+        if (!(decided.answer() instanceof BehaviourAnswer.Holds)) {
+            return result;
+        }
+        var bounds = new TreeSet<>(reachedBounds());
+        if (!awaitingTime.isEmpty()) {
+            bounds.add(ClaimResult.LAST_TICK);
+        }
+        return bounds.isEmpty()
+                ? result.withUnneeded(unneeded(type))
+                : result.truncatedBy(List.copyOf(bounds));
+    }
+
+    /// The bounds that remove a step from any state, including states that no claim led to.
+    private Set<String> reachedBounds() {
+        if (!scanned && graph.truncations().mayRemoveSteps()) {
+            var successors = new Successors(graph);
+            for (int state = 0; state < graph.size(); state++) {
+                var _ = successors.of(state);
+            }
+            scanned = true;
+        }
+        return graph.truncations().reached();
     }
 
     private ClaimResult withLinks(ClaimType type, ClaimResult result) {

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
+import dev.ironwright.explorer.Verdict;
+
 import java.util.List;
 
 /// A claim about behaviours, and what came of it.
@@ -9,27 +11,41 @@ import java.util.List;
 /// @param notes what should make one suspicious, such as that it says nothing
 /// @param unneeded the fairness without any one of which it holds as well
 /// @param chains for a chain, what came of its links for each tuple
+/// @param truncations the bounds without which the claim might be violated
 public record ClaimResult(
         String claim,
         BehaviourAnswer answer,
         int tuples,
         List<String> notes,
         List<String> unneeded,
-        List<ChainReport> chains) {
+        List<ChainReport> chains,
+        List<String> truncations) {
+
+    /// The name of the clocks' bound in reports.
+    public static final String LAST_TICK = "the last tick";
 
     /// A claim that is no chain, or of which no link was looked at.
     ClaimResult(String claim, BehaviourAnswer answer, int tuples, List<String> notes) {
-        this(claim, answer, tuples, notes, List.of(), List.of());
+        this(claim, answer, tuples, notes, List.of(), List.of(), List.of());
     }
 
     /// The same, with this fairness unneeded.
     ClaimResult withUnneeded(List<String> fairness) {
-        return new ClaimResult(claim, answer, tuples, notes, fairness, chains);
+        return new ClaimResult(claim, answer, tuples, notes, fairness, chains, truncations);
     }
 
     /// The same, with what came of the links.
     ClaimResult withChains(BehaviourAnswer found, List<ChainReport> links) {
-        return new ClaimResult(claim, found, tuples, notes, unneeded, links);
+        return new ClaimResult(claim, found, tuples, notes, unneeded, links, truncations);
+    }
+
+    /// Returns the result for a truncated graph, in which finding nothing decides nothing.
+    ClaimResult truncatedBy(List<String> bounds) {
+        var weaker =
+                answer instanceof BehaviourAnswer.Holds
+                        ? new BehaviourAnswer.Undecided(Verdict.Limit.CONSTRAINT)
+                        : answer;
+        return new ClaimResult(claim, weaker, tuples, notes, unneeded, chains, bounds);
     }
 
     /// The fairness by which sound chains prove the claim, which the search for fair components
@@ -51,5 +67,6 @@ public record ClaimResult(
         notes = List.copyOf(notes);
         unneeded = List.copyOf(unneeded);
         chains = List.copyOf(chains);
+        truncations = List.copyOf(truncations);
     }
 }

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Packet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class Conditions {
     private final List<Fairness> declared;
     private final List<Condition> all = new ArrayList<>();
     private final Map<Condition, Integer> ids = new HashMap<>();
+    private final IdentityHashMap<Event, int[]> byRemovedEvent = new IdentityHashMap<>();
     private int[][] byEvent = new int[64][];
 
     /// @param declared what the setup declares, or some of it
@@ -36,6 +38,9 @@ final class Conditions {
     /// The conditions that a step serves.
     int[] of(Event event) {
         int id = event.id();
+        if (id == Truncations.NO_ID) {
+            return byRemovedEvent.computeIfAbsent(event, this::found);
+        }
         if (id >= byEvent.length) {
             byEvent = Arrays.copyOf(byEvent, Math.max(2 * byEvent.length, id + 1));
         }
@@ -53,7 +58,9 @@ final class Conditions {
                     served(event, action, Optional.of(host), received);
             case Step.Shared(var action) ->
                     served(event, action, Optional.empty(), Optional.empty());
-            case Step.Tick(var host) -> ticked(host);
+            case Step.Tick(var host) -> served(new Fairness.Clocks(), "clock of " + host);
+            case Step.Restart(var host) -> served(new Fairness.Restart(), "restart of " + host);
+            case Step.Heal _ -> served(new Fairness.Healing(), "healing of the partition");
             case Step.Environmental _ -> NONE;
         };
     }
@@ -78,16 +85,21 @@ final class Conditions {
                         served.add(id(new Condition(i, true, packet.get())));
                     }
                 }
-                case Fairness.Weak _, Fairness.Strong _, Fairness.OneOf _, Fairness.Clocks _ -> {}
+                case Fairness.Weak _,
+                        Fairness.Strong _,
+                        Fairness.OneOf _,
+                        Fairness.Clocks _,
+                        Fairness.Restart _,
+                        Fairness.Healing _ -> {}
             }
         }
         return served.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private int[] ticked(HostId host) {
+    private int[] served(Fairness kind, String subject) {
         return IntStream.range(0, declared.size())
-                .filter(i -> declared.get(i) instanceof Fairness.Clocks)
-                .map(i -> id(new Condition(i, true, "clock of " + host)))
+                .filter(i -> declared.get(i).equals(kind))
+                .map(i -> id(new Condition(i, Helpers.isStrong(kind), subject)))
                 .toArray();
     }
 

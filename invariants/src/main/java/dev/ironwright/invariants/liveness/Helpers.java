@@ -74,7 +74,11 @@ final class Helpers {
                         // Another one may be taken instead, or this one in other states alone.
                         case Fairness.OneOf _ -> false;
                         case Fairness.RoundRobin _ -> true;
-                        case Fairness.Delivery _, Fairness.Clocks _ -> false;
+                        case Fairness.Delivery _,
+                                Fairness.Clocks _,
+                                Fairness.Restart _,
+                                Fairness.Healing _ ->
+                                false;
                     };
             case Helper.Deliver _ -> declared instanceof Fairness.Delivery;
             case Helper.Pass _ -> declared instanceof Fairness.Clocks;
@@ -85,7 +89,8 @@ final class Helpers {
         return switch (declared) {
             case Fairness.Strong _, Fairness.Delivery _, Fairness.Clocks _ -> true;
             case Fairness.OneOf some -> some.strong();
-            case Fairness.Weak _, Fairness.RoundRobin _ -> false;
+            case Fairness.Weak _, Fairness.RoundRobin _, Fairness.Restart _, Fairness.Healing _ ->
+                    false;
         };
     }
 
@@ -104,6 +109,8 @@ final class Helpers {
             case Fairness.RoundRobin _ -> "the round robin of its host";
             case Fairness.Delivery _ -> "fair delivery";
             case Fairness.Clocks _ -> "fair clocks";
+            case Fairness.Restart _ -> "fair restart";
+            case Fairness.Healing _ -> "fair healing";
         };
     }
 }

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Link;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -64,6 +65,20 @@ final class LassoDecider {
             notes.add("is true at once wherever it begins, or it begins nowhere");
         }
         return new ClaimResult(type.name(), new BehaviourAnswer.Holds(), all.size(), notes);
+    }
+
+    /// Returns the states in which the claim would change its value after the last tick.
+    BitSet awaitingTime(ClaimType type) {
+        var last = graph.truncations().lastTick();
+        boolean readsClocks =
+                type.components().stream()
+                        .anyMatch(it ->
+                                it instanceof Component.TheEnvironment
+                                        || it instanceof Component.Abstraction);
+        return last.isPresent() && readsClocks
+                ? new LaterTicks(graph, last.getAsInt())
+                        .changing(tuples.of(type, () -> LassoDecider::ask))
+                : new BitSet();
     }
 
     /// What came of the search for a behaviour that evades one tuple.

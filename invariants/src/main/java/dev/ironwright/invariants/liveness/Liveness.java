@@ -69,7 +69,7 @@ public final class Liveness {
                         : report;
         return new LivenessReport(
                 judged.verdict() instanceof Verdict.Holds
-                        ? report.withVerdict(verdict(report, graph, claims))
+                        ? report.withVerdict(verdict(report, claims))
                         : judged,
                 claims,
                 claimDecider.idle());
@@ -84,13 +84,12 @@ public final class Liveness {
         return report.withVerdict(first).withRemarks(report.remarks().withFurther(all));
     }
 
-    private static Verdict verdict(Report report, StateGraph graph, List<ClaimResult> claims) {
+    private static Verdict verdict(Report report, List<ClaimResult> claims) {
         return claims.stream()
                 .flatMap(claim -> broken(claim).stream())
                 .findFirst()
                 .or(() -> claims.stream().flatMap(c -> undecided(report, c).stream()).findFirst())
-                .orElseGet(() ->
-                        graph.leaving() > 0 ? within(report, Limit.CONSTRAINT) : report.verdict());
+                .orElseGet(report::verdict);
     }
 
     private static Optional<Verdict> broken(ClaimResult claim) {

@@ -17,7 +17,6 @@ final class NewStates {
     private final Monitor monitor;
     private final StateNumbers known = new StateNumbers();
     private final List<Found> all = new ArrayList<>();
-    private long leaving;
 
     /// A state, in the order in which they are met.
     ///
@@ -59,7 +58,7 @@ final class NewStates {
                     var kept = Arrays.copyOf(next.state(), next.state().length);
                     all.add(new Found(reached, kept, at));
                 } else {
-                    leaving++;
+                    graph.truncations().prune(reached, next, monitor);
                 }
             }
         }
@@ -67,10 +66,5 @@ final class NewStates {
 
     List<Found> all() {
         return all;
-    }
-
-    /// How many steps lead out of what the constraint lets in.
-    long leaving() {
-        return leaving;
     }
 }

@@ -10,6 +10,7 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +38,8 @@ final class StateGraph {
     private int[] firsts = new int[64];
     private int[] parents = new int[1 << 10];
     private int[] depths = new int[1 << 10];
-    private long leaving;
+    private final Truncations truncations;
+    private BitSet awaitingTime = new BitSet();
     private Optional<Limit> cut = Optional.empty();
 
     /// @param monitor says which states a constraint lets in
@@ -45,14 +47,16 @@ final class StateGraph {
         this.tables = tables;
         this.monitor = monitor;
         this.watch = watch;
+        truncations = new Truncations(tables);
     }
 
     /// Finds every state.
     StateGraph explored() {
         for (var state : tables.initial()) {
             long fingerprint = tables.fingerprint(state);
-            if (numbers.get(fingerprint) == StateNumbers.ABSENT
-                    && monitor.admits(Arrival.at(state))) {
+            if (!monitor.admits(Arrival.at(state))) {
+                truncations.prune(fingerprint, Arrival.at(state), monitor);
+            } else if (numbers.get(fingerprint) == StateNumbers.ABSENT) {
                 add(fingerprint, state, NO_STATE);
             }
         }
@@ -77,7 +81,7 @@ final class StateGraph {
                                                 .after(first, Math.min(to, first + SLICE)))
                         .toList();
         for (var slice : threads.all(slices)) {
-            leaving += slice.leaving();
+
             for (var found : slice.all()) {
                 if (numbers.get(found.fingerprint()) == StateNumbers.ABSENT) {
                     add(found.fingerprint(), found.state(), found.parent());
@@ -161,9 +165,17 @@ final class StateGraph {
         return depths[number];
     }
 
-    /// How many steps lead out of what the constraint lets in.
-    long leaving() {
-        return leaving;
+    Truncations truncations() {
+        return truncations;
+    }
+
+    /// Sets the states in which the claim being decided would change after the last tick.
+    void awaitTimeIn(BitSet states) {
+        awaitingTime = states;
+    }
+
+    boolean awaitsTime(int number) {
+        return awaitingTime.get(number);
     }
 
     /// What cut the search, when something did.

@@ -44,11 +44,26 @@ final class Successors {
             for (int i = 0; i < row.moving(); i++) {
                 long change = tables.change(state, row, row.moving(i));
                 if (change != 0) {
-                    add(graph.number(fingerprint + change), row.event(row.moving(i)));
+                    int target = graph.number(fingerprint + change);
+                    if (target >= 0 || !graph.truncations().isImpossible(fingerprint + change)) {
+                        add(target, row.event(row.moving(i)));
+                    }
                 }
             }
         }
+        if (graph.truncations().mayRemoveSteps()) {
+            addRemoved(number, n);
+        }
         return count;
+    }
+
+    private void addRemoved(int number, int rowCount) {
+        for (int r = 0; r < rowCount; r++) {
+            graph.truncations().removedFrom(rows[r]).forEach(event -> add(-1, event));
+        }
+        if (graph.awaitsTime(number)) {
+            graph.truncations().ticks().forEach(event -> add(-1, event));
+        }
     }
 
     /// Tells of each step of a state that changes nothing, which [#of] leaves out.
@@ -73,7 +88,7 @@ final class Successors {
         events[count++] = event;
     }
 
-    /// Where a step leads; -1 where a constraint keeps out.
+    /// Where a step leads; -1 if a bound removes it.
     int target(int i) {
         return targets[i];
     }

@@ -123,9 +123,10 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
                     new RunSummary(
                             Mood.BAD,
                             name + " may never do what " + property + " says",
-                            lasso.stutters()
-                                    ? "It may stop after " + steps(lasso.trace()) + "."
-                                    : "It may go round in a loop for ever.",
+                            (lasso.stutters()
+                                            ? "It may stop after " + steps(lasso.trace()) + "."
+                                            : "It may go round in a loop for ever.")
+                                    + new ModelBounds(report.instance()).assumptions(),
                             tuple(report, tuple));
             case Verdict.BrokenLink(var property, var tuple, var link, var why, var _) ->
                     new RunSummary(
@@ -138,7 +139,8 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
                             Mood.BAD,
                             name + " deadlocks after " + steps(trace),
                             "No action is enabled there, and the protocol does not call it final."
-                                    + " “Why not?” gives each action's reason.",
+                                    + " “Why not?” gives each action's reason."
+                                    + VerdictSentence.deadlockNotes(report),
                             "");
             case Verdict.Unreached(var goals) ->
                     new RunSummary(
@@ -167,7 +169,8 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
     /// Within what a verdict is true, where the model's own constraints and clocks ended the search.
     private static String edge(Report report) {
         var words = report.remarks().edge().words();
-        return words.isEmpty() ? "" : " " + words;
+        return (words.isEmpty() ? "" : " " + words)
+                + new ModelBounds(report.instance()).afterSearch();
     }
 
     private static String beyond(Report report) {
@@ -215,7 +218,7 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
                     case MEMORY -> "The memory ran out";
                     case DISK -> "The disk is full";
                     case CANCELLED -> "You stopped the search";
-                    case CONSTRAINT -> "Some behaviours leave the constraint";
+                    case CONSTRAINT -> "A bound truncates some behaviours";
                 };
         var endless =
                 report.remarks()
@@ -225,7 +228,9 @@ public record RunSummary(Mood mood, String headline, String detail, String evide
                         .orElse("");
         return new RunSummary(
                 Mood.CAUTION,
-                headline,
+                verdict.limit() == Verdict.Limit.CONSTRAINT
+                        ? name + ": no violation found, but liveness is inconclusive"
+                        : headline,
                 "%s (%s), so this is not a proof.%s%s%s"
                         .formatted(
                                 cut,

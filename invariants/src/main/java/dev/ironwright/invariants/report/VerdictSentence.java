@@ -21,6 +21,10 @@ public record VerdictSentence(Report report) {
         return switch (report.verdict()) {
             case Verdict.Holds() ->
                     Sentence.good("Holds: ", "all " + states() + " " + satisfied() + "." + edge());
+            case Verdict.HoldsWithin within when within.limit() == Verdict.Limit.CONSTRAINT ->
+                    Sentence.careful(
+                            "No violation ",
+                            "in the " + states() + "; " + stopped(within.limit()) + "." + edge());
             case Verdict.HoldsWithin(var limit, var depth, var unreached) ->
                     Sentence.careful(
                             "No violation ",
@@ -36,7 +40,8 @@ public record VerdictSentence(Report report) {
                             "Not live: ",
                             ModelWords.tuple(tuple, report.instance())
                                     + " may never come true: "
-                                    + evading(lasso));
+                                    + evading(lasso)
+                                    + bounds().assumptions());
             case Verdict.BrokenLink(var _, var tuple, var link, var why, var _) ->
                     Sentence.bad(
                             "Broken chain: ",
@@ -45,13 +50,15 @@ public record VerdictSentence(Report report) {
                                     + link
                                     + "”: "
                                     + why
-                                    + ".");
+                                    + "."
+                                    + bounds().assumptions());
             case Verdict.Deadlock(var trace) ->
                     Sentence.bad(
                             "Deadlock: ",
                             where(trace.length())
                                     + " no action is enabled, and no Final says that this is an"
-                                    + " end.");
+                                    + " end."
+                                    + deadlockNotes(report));
             case Verdict.Unreached(var goals) ->
                     Sentence.bad(
                             "Not reached: ",
@@ -130,7 +137,23 @@ public record VerdictSentence(Report report) {
 
     private String edge() {
         var words = report.remarks().edge().words();
-        return words.isEmpty() ? "" : " " + words;
+        return (words.isEmpty() ? "" : " " + words) + bounds().afterSearch();
+    }
+
+    private ModelBounds bounds() {
+        return new ModelBounds(report.instance());
+    }
+
+    /// Explains why possible faults do not count, and names the bounds that may disable actions.
+    static String deadlockNotes(Report report) {
+        var setup = report.instance().setup();
+        var faults = setup.faults();
+        boolean faulty =
+                setup.network().loses()
+                        || faults.drops() + faults.duplicates() + faults.partitions() > 0
+                        || faults.crashes().stream().anyMatch(crashes -> crashes.most() > 0);
+        return (faulty ? " A possible fault does not count as progress." : "")
+                + new ModelBounds(report.instance()).afterSearch();
     }
 
     private String satisfied() {
@@ -170,8 +193,8 @@ public record VerdictSentence(Report report) {
             case DISK -> "stopped when the disk was full: make room" + resumable(plan);
             case CANCELLED -> "stopped on request";
             case CONSTRAINT ->
-                    "what must happen was decided of the behaviours that stay inside the"
-                            + " constraint, and some leave it";
+                    "liveness is inconclusive, because a bound truncates some behaviours. If the"
+                        + " bound is deliberate, declare it with .assume(…) or .assumeLastTick(…)";
         };
     }
 

@@ -224,9 +224,11 @@ final class Chooser {
                     transition.step() instanceof Step.Duplicate(var doubled, var position)
                             && packet.matches(doubled)
                             && place.stream().allMatch(at -> at == position);
-            case Move.Happens happens ->
+            case Move.Happens(var kind, var about, var leads) ->
                     transition.step() instanceof Step.Environmental step
-                            && Move.Happens.of(step).equals(Optional.of(happens));
+                            && Move.Happens.of(step)
+                                    .equals(Optional.of(new Move.Happens(kind, about)))
+                            && leads.stream().allMatch(e -> does(e, transition));
             case Move.Act act ->
                     hostIs(act, transition.step())
                             && actionIs(act, transition.step())

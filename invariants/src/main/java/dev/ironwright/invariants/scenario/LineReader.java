@@ -70,6 +70,10 @@ final class LineReader {
         if (cursor.take("double:")) {
             return new Move.Doubled(letter(), place());
         }
+        if (cursor.take("crash:")) {
+            var host = cursor.word("a host that crashes");
+            return new Move.Happens("crash", host, cursor.take("=>") ? effects() : List.of());
+        }
         for (var kind : Move.Happens.KINDS) {
             if (cursor.take(kind + ":")) {
                 return new Move.Happens(kind, cursor.rest());

@@ -48,11 +48,7 @@ public sealed interface Move {
                     + action
                     + arguments
                     + received.map(pattern -> " <- " + pattern).orElse("")
-                    + (leads.isEmpty()
-                            ? ""
-                            : leads.stream()
-                                    .map(Effect::toString)
-                                    .collect(joining(" and ", " => ", "")));
+                    + Move.text(leads);
         }
     }
 
@@ -82,7 +78,16 @@ public sealed interface Move {
     ///
     /// @param kind one of [#KINDS]
     /// @param about a host, or for a partition both groups: `host0 host1 | host2`
-    record Happens(String kind, String about) implements Move {
+    /// @param leads selects one of several outcomes of a crash
+    record Happens(String kind, String about, List<Effect> leads) implements Move {
+
+        public Happens {
+            leads = List.copyOf(leads);
+        }
+
+        public Happens(String kind, String about) {
+            this(kind, about, List.of());
+        }
 
         /// The words with which such lines begin.
         public static final List<String> KINDS =
@@ -109,7 +114,7 @@ public sealed interface Move {
 
         @Override
         public String toString() {
-            return about.isEmpty() ? kind + ":" : kind + ": " + about;
+            return about.isEmpty() ? kind + ":" : kind + ": " + about + Move.text(leads);
         }
     }
 
@@ -144,5 +149,11 @@ public sealed interface Move {
                 return packets == 0 ? "sends nothing" : "sends " + packets + " in all";
             }
         }
+    }
+
+    private static String text(List<Effect> effects) {
+        return effects.isEmpty()
+                ? ""
+                : effects.stream().map(Effect::toString).collect(joining(" and ", " => ", ""));
     }
 }

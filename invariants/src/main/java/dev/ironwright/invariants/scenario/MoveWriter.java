@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.scenario;
 
+import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.scenario.ValuePattern.Field;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// Says a step so that it cannot be taken for another one that is enabled too, and no more.
 ///
@@ -36,6 +39,11 @@ public final class MoveWriter {
                     letter(packet, position, transition, among, Move.Lose::new);
             case Step.Duplicate(var packet, var position) ->
                     letter(packet, position, transition, among, Move.Doubled::new);
+            case Step.Crash(var host) ->
+                    withEffects(
+                            effects -> new Move.Happens("crash", host.toString(), effects),
+                            transition,
+                            among);
             case Step.Environmental step -> Move.Happens.of(step).orElseThrow();
             case Step.Shared(var action) ->
                     plain(Optional.empty(), action, Optional.empty(), transition, among);
@@ -70,7 +78,7 @@ public final class MoveWriter {
                         .map(letter -> new Move.Act(host, name, parameters, letter, List.of()))
                         .toList();
         var clearest = moves.stream().min(Comparator.comparingLong(move -> fitting(move, among)));
-        return withEffects(clearest.orElseThrow(), transition, among);
+        return withEffects(effects -> with(clearest.orElseThrow(), effects), transition, among);
     }
 
     /// The parameters but for the bounds, of which there is one.
@@ -115,22 +123,24 @@ public final class MoveWriter {
     }
 
     private static Move withEffects(
-            Move.Act move, Trace.Transition transition, List<Trace.Transition> among) {
-        if (isUnique(move, transition, among)) {
-            return move;
+            Function<List<Move.Effect>, Move> move,
+            Trace.Transition transition,
+            List<Trace.Transition> among) {
+        if (isUnique(move.apply(List.of()), transition, among)) {
+            return move.apply(List.of());
         }
         var effects = new ArrayList<Move.Effect>();
         for (var effect : effects(transition)) {
-            long before = fitting(with(move, effects), among);
+            long before = fitting(move.apply(effects), among);
             effects.add(effect);
-            long after = fitting(with(move, effects), among);
+            long after = fitting(move.apply(effects), among);
             if (after == before) {
                 effects.removeLast();
             } else if (after == 1) {
                 break;
             }
         }
-        return with(move, effects);
+        return move.apply(effects);
     }
 
     private static Move.Act with(Move.Act move, List<Move.Effect> effects) {
@@ -142,15 +152,23 @@ public final class MoveWriter {
     private static List<Move.Effect> effects(Trace.Transition transition) {
         var effects = new ArrayList<Move.Effect>();
         var after = transition.after();
+        if (transition.step() instanceof Step.Crash(var host)) {
+            effects.addAll(fieldsOf(host, after));
+        }
         if (transition.step() instanceof Step.Taken taken) {
-            after.hosts().stream()
-                    .filter(at -> at.id().equals(taken.host()))
-                    .forEach(at -> effects.addAll(fields(at.id().toString(), at.state())));
+            effects.addAll(fieldsOf(taken.host(), after));
             taken.sent().forEach(packet -> effects.add(sends(packet)));
             effects.add(new Move.Effect.SendsInAll(taken.sent().size()));
         }
         after.shared().ifPresent(shared -> effects.addAll(fields("shared", shared)));
         return effects;
+    }
+
+    private static List<Move.Effect> fieldsOf(HostId host, GlobalState state) {
+        return state.hosts().stream()
+                .filter(at -> at.id().equals(host))
+                .flatMap(at -> fields(host.toString(), at.state()).stream())
+                .toList();
     }
 
     private static Move.Effect sends(Packet<?> packet) {

@@ -112,7 +112,8 @@ final class Watch {
         if (claims.isFinal(state)) {
             return Optional.of("the protocol calls this state final");
         }
-        int enabled = stepper.successors(state).size();
+        long enabled =
+                stepper.successors(state).stream().filter(it -> !it.step().isFault()).count();
         return enabled == 0 ? Optional.empty() : Optional.of(enabled + " steps are enabled");
     }
 

@@ -48,7 +48,11 @@ class TimedLinksTest {
 
         @Override
         public Setup setup(Bounds bounds) {
-            var setup = new Setup().hosts(Host.class, 2, _ -> Outcome.to(new Host(0))).clocks(3, 2);
+            var setup =
+                    new Setup()
+                            .hosts(Host.class, 2, _ -> Outcome.to(new Host(0)))
+                            .clocks(3, 2)
+                            .assumeLastTick("time ends");
             return bounds.thrown(4, "fair") == 0 ? setup : setup.fairClocks();
         }
 

@@ -34,6 +34,7 @@ record CheckJsonOutput(Console console, ParsedOptions given) implements CheckOut
         LivenessJson.addTo(json, found);
         ObstacleJson.addTo(json, found.obstacles(), ready.instance(), ready::way);
         EdgeJson.addTo(json, report.remarks().edge());
+        json.add("boundedBy", EdgeJson.bounds(report.instance()));
         json.add("violations", new Further(ready, report).json());
         json.add("undecided", LivenessJson.texts(found.undecided()));
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {

@@ -70,6 +70,7 @@ public final class CheckJson {
         json.add("forecast", JsonNull.INSTANCE);
         json.add("trace", JsonNull.INSTANCE);
         EdgeJson.addTo(json, Edge.NONE);
+        json.add("boundedBy", new JsonArray());
         json.add("violations", new JsonArray());
         return json;
     }

@@ -4,6 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Edge;
+import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
@@ -25,6 +27,19 @@ public final class EdgeJson {
         json.add("leftOut", leftOut);
         json.add("beyond", texts(edge.beyond()));
         json.addProperty("stoppedByClocks", edge.stopped());
+    }
+
+    /// The value of the key `boundedBy`: every bound in force, with its assumption or null.
+    public static JsonArray bounds(Instance instance) {
+        var all = new JsonArray();
+        for (var bound : new ModelBounds(instance).all()) {
+            var json = new JsonObject();
+            json.addProperty("kind", LivenessJson.word(bound.kind()));
+            json.addProperty("name", bound.name());
+            json.addProperty("assumption", bound.assumption().orElse(null));
+            all.add(json);
+        }
+        return all;
     }
 
     static JsonArray texts(List<String> all) {

@@ -41,6 +41,7 @@ public final class LivenessJson {
         var chains = new JsonArray();
         claim.chains().forEach(chain -> chains.add(chain(chain)));
         json.add("chains", chains);
+        json.add("truncatedBy", texts(claim.truncations()));
         return json;
     }
 
@@ -70,7 +71,7 @@ public final class LivenessJson {
         return json;
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

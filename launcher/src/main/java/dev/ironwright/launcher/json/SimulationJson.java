@@ -47,6 +47,7 @@ public final class SimulationJson {
                         ? new StateClaims(instance).leavingOut(violated.trace().last())
                         : List.<String>of();
         json.add("beyond", EdgeJson.texts(beyond));
+        json.add("boundedBy", EdgeJson.bounds(instance));
         json.add(
                 "undecided",
                 LivenessJson.texts(Undecided.of(instance.model(), report.reach().goals())));

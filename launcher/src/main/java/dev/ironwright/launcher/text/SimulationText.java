@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
+import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
@@ -120,7 +121,8 @@ public final class SimulationText {
                             + " of up to "
                             + count(report.lengths().longest(), "state")
                             + ", which is no proof: ./ironwright check explores every state."
-                            + undecided();
+                            + undecided()
+                            + new ModelBounds(instance).sentences();
             case Verdict.Violated(var _, var tuple, var trace, var _) ->
                     style.bad("Violated: ")
                             + ModelWords.tuple(tuple, instance)
@@ -136,7 +138,8 @@ public final class SimulationText {
                             + count(walks)
                             + " is stuck after "
                             + steps(trace)
-                            + ", and no Final says that this is an end.";
+                            + ", and no Final says that this is an end."
+                            + new ModelBounds(instance).afterSearch();
             case Verdict.Failed(var mistake, var _) -> style.bad("Error: ") + mistake.what() + ".";
         };
     }

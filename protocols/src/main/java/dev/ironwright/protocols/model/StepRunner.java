@@ -34,8 +34,13 @@ public final class StepRunner {
     private final List<StepLimit> limits;
 
     public StepRunner(Instance instance) {
+        this(instance, instance.model().limits());
+    }
+
+    /// A runner that applies only the given step constraints.
+    public StepRunner(Instance instance, List<StepLimit> limits) {
         bounds = instance.bounds();
-        limits = instance.model().limits();
+        this.limits = List.copyOf(limits);
     }
 
     /// One possible step.

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.model;
 
+import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.ReadInbox;
@@ -33,6 +34,15 @@ record WellFormed(Setup setup) {
         }
         setup.faults().crashes().forEach(each -> checkCrashes(model, each));
         setup.faults().clocks().ifPresent(each -> checkClocks(model, each));
+        if (Capacity.of(setup).isPresent() && !setup.network().consumes()) {
+            throw Mistake.malformed(
+                    model.type(),
+                    "channels cannot have a capacity on a network that keeps delivered packets:"
+                            + " network="
+                            + setup.network().label(),
+                    "Choose another network, such as `.over(Network.ORDERED)`, or remove"
+                            + " `.capacity(…)`.");
+        }
         model.actions().forEach(this::check);
         model.claims().forEach(this::check);
         model.limits().forEach(this::check);

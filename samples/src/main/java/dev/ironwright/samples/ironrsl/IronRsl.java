@@ -224,11 +224,28 @@ public final class IronRsl
                         .clients(Client.class, MessageRequest.class, MessageReply.class)
                         .ghost(Observer.of(bounds))
                         .over(Network.UNORDERED_DUPLICATING);
-        var lively = bounds.fair() ? setup.roundRobin().fairDelivery() : setup;
+        var lively = bounds.fair() ? withLivenessAssumptions(setup) : setup;
         // A client puts its own number into what it asks a key-value store for.
         return bounds.parameters().application() == Application.KEY_VALUE
                 ? lively
                 : lively.symmetric(Client.class);
+    }
+
+    /// Paxos is live only if the view eventually stays, so the bounds are deliberate here.
+    private static Setup withLivenessAssumptions(Setup setup) {
+        return setup.roundRobin()
+                .fairDelivery()
+                .assume("the last view is stable", FewViews.class, Timeouts.class)
+                .assume("the workload is finite", FewRequests.class, FewSlots.class)
+                .assume(
+                        "hosts take part only as configured",
+                        StoppedReplicas.class,
+                        Promising.class,
+                        Voting.class,
+                        Learning.class,
+                        Heartbeats.class,
+                        IdleHeartbeats.class,
+                        Listening.class);
     }
 
     /// A replica may stop at any time, and then nothing more need happen.

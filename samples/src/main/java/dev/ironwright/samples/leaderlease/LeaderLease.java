@@ -60,7 +60,11 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
                         .faults(new Faults().partitions(bounds.partitions))
                         .over(Network.UNORDERED_DUPLICATING)
                         .symmetric(Server.class);
-        return bounds.fair ? setup.fairClocks().weaklyFair(Lend.class) : setup;
+        return bounds.fair
+                ? setup.fairClocks()
+                        .weaklyFair(Lend.class)
+                        .assumeLastTick("only leases that end by the last tick matter")
+                : setup;
     }
 
     /// The arbiter lends the lead, or gives who has it more time.

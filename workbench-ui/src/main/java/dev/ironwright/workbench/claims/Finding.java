@@ -6,6 +6,8 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.invariants.report.Words;
 import dev.ironwright.workbench.run.Subject;
 
 import java.util.List;
@@ -56,10 +58,15 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
 
     private static Finding ofBehaviours(ClaimResult result, Evidence evidence) {
         var notes = String.join("; ", result.notes());
+        var assumed = new ModelBounds(evidence.subject().instance()).assumptions();
         return switch (result.answer()) {
             case BehaviourAnswer.Holds _ ->
                     notes.isEmpty()
-                            ? of(Outcome.HOLDS, "Every fair behaviour does it.", result, evidence)
+                            ? of(
+                                    Outcome.HOLDS,
+                                    "Every fair behaviour does it." + assumed,
+                                    result,
+                                    evidence)
                             : of(Outcome.VACUOUS, "It " + notes + ".", result, evidence);
             case BehaviourAnswer.Evaded _ ->
                     of(Outcome.VIOLATED, "A fair behaviour does not do it.", result, evidence);
@@ -67,6 +74,14 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
                     of(
                             Outcome.BROKEN_CHAIN,
                             "It holds, but the link “" + link.name() + "” does not show why.",
+                            result,
+                            evidence);
+            case BehaviourAnswer.Undecided _ when !result.truncations().isEmpty() ->
+                    of(
+                            Outcome.UNKNOWN,
+                            "Inconclusive: no counterexample, but behaviours are truncated by "
+                                    + Words.list(result.truncations())
+                                    + ".",
                             result,
                             evidence);
             case BehaviourAnswer.Undecided(var limit) ->

@@ -15,7 +15,7 @@ final class Limits {
             case MEMORY -> "The memory ran out.";
             case DISK -> "The disk is full.";
             case CANCELLED -> "The search was stopped.";
-            case CONSTRAINT -> "Some behaviours leave the constraint.";
+            case CONSTRAINT -> "A bound truncates some behaviours.";
         };
     }
 }

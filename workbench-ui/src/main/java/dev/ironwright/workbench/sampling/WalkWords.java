@@ -7,6 +7,7 @@ import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.workbench.claims.Reason;
 import dev.ironwright.workbench.claims.Reason.Style;
@@ -27,6 +28,10 @@ public final class WalkWords {
     public static List<Reason> of(Subject subject, WalkReport report) {
         var lines = new ArrayList<Reason>();
         lines.add(verdict(subject, report));
+        var bounds = new ModelBounds(subject.instance()).sentences().strip();
+        if (!bounds.isEmpty()) {
+            lines.add(Reason.of(Style.TEXT, bounds));
+        }
         var undecided = Undecided.of(subject.instance().model(), report.reach().goals());
         if (!undecided.isEmpty()) {
             lines.add(

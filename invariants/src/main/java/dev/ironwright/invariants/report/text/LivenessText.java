@@ -27,7 +27,7 @@ public record LivenessText(Instance instance, AnsiStyle ink) {
     public List<String> claims(LivenessReport found) {
         var lines = new ArrayList<String>();
         for (var claim : found.claims()) {
-            lines.add("  " + claim.claim() + " " + outcome(claim));
+            lines.addAll(fold("  " + claim.claim() + " " + outcome(claim), "    "));
             claim.notes().forEach(note -> lines.addAll(warning(claim.claim() + " " + note)));
             lines.addAll(chains(claim.chains()));
             if (!claim.provedBy().isEmpty()) {
@@ -102,14 +102,20 @@ public record LivenessText(Instance instance, AnsiStyle ink) {
         return switch (claim.answer()) {
             case BehaviourAnswer.Holds() -> "holds in every fair behaviour, for " + of;
             case BehaviourAnswer.Evaded _ -> "does not hold";
-            case BehaviourAnswer.Broken _ -> "holds, but the chain does not show why";
+            case BehaviourAnswer.Broken _ ->
+                    claim.truncations().isEmpty()
+                            ? "holds, but the chain does not show why"
+                            : "has no counterexample within the bounds, but its chain is broken";
             case BehaviourAnswer.Undecided(var limit) ->
                     switch (limit) {
                         case DEPTH, STATES -> "is undecided: there are too many states";
                         case TIME -> "is undecided: the time was over";
                         case MEMORY, DISK -> "is undecided: there was no more room";
                         case CANCELLED -> "is undecided: the search was stopped";
-                        case CONSTRAINT -> "is undecided: behaviours leave the constraint";
+                        case CONSTRAINT ->
+                                "is inconclusive: no counterexample, but behaviours are truncated"
+                                        + " by "
+                                        + Words.list(claim.truncations());
                     };
         };
     }

@@ -191,7 +191,7 @@ public final class MutationText {
             case MEMORY -> "the memory was full";
             case DISK -> "the disk was full";
             case CANCELLED -> "stopped on request";
-            case CONSTRAINT -> "some behaviours leave the constraint";
+            case CONSTRAINT -> "a bound truncates some behaviours";
         };
     }
 }

@@ -1,0 +1,20 @@
+package dev.ironwright.protocols;
+
+import java.util.OptionalInt;
+
+/// The maximum number of packets in flight from one host to another. See [Setup#capacity].
+public record Capacity(int packets) implements Assumption {
+
+    public Capacity {
+        if (packets < 1) {
+            throw new IllegalArgumentException(
+                    "the channel capacity is %s; use 1 or more".formatted(packets));
+        }
+    }
+
+    /// Returns the capacity that the setup declared last, or empty if channels are unbounded.
+    public static OptionalInt of(Setup setup) {
+        var all = setup.assumed(Capacity.class);
+        return all.isEmpty() ? OptionalInt.empty() : OptionalInt.of(all.getLast().packets);
+    }
+}
