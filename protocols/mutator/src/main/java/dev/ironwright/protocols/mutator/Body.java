@@ -6,6 +6,7 @@ import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.stmt.AssertStmt;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +20,17 @@ record Body(Text text, TypeDeclaration<?> type, MethodDeclaration method) {
         return type.getNameAsString() + "." + method.getNameAsString();
     }
 
-    /// The nodes of this kind in it, in the order of the text.
+    /// The nodes of this kind in it, in the order of the text. Assertions are skipped: like
+    /// claims, they detect mutants and are not mutated.
     <N extends Node> List<N> all(Class<N> kind) {
-        return method.getBody().stream().flatMap(body -> body.findAll(kind).stream()).toList();
+        return method.getBody().stream()
+                .flatMap(body -> body.findAll(kind).stream())
+                .filter(node -> !isInAssertion(node))
+                .toList();
+    }
+
+    private static boolean isInAssertion(Node node) {
+        return node.stream(Node.TreeTraversal.PARENTS).anyMatch(AssertStmt.class::isInstance);
     }
 
     /// Whatever in it was a value of this record before the method ran, as it is written.
