@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.Liveness;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelBounds;
@@ -40,7 +41,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// ```
 ///
 /// The protocol is read from its Java file in the project, as `ironwright check` reads it, so both come
-/// to the same verdict. The trace is written to `target/ironwright`.
+/// to the same verdict. The fields of the given object are copied to that model. The trace is
+/// written to `target/ironwright`.
 public final class ProtocolCheck {
 
     /// What was loaded, for the other tests of the run: most of a small check is compiling the model.
@@ -55,6 +57,7 @@ public final class ProtocolCheck {
 
     private final ProtocolClass protocol;
     private final Map<String, String> settings = new LinkedHashMap<>();
+    private Optional<Protocol<?>> object = Optional.empty();
     private Optional<String> variant = Optional.empty();
     private Optional<Network> network = Optional.empty();
     private Optional<Expectation> expected = Optional.empty();
@@ -80,7 +83,7 @@ public final class ProtocolCheck {
     /// @param file a `.scenario` file
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
         var scenario = Scenario.parse(file.toString(), TextFile.read(file));
-        var model = of(protocol).load().model();
+        var model = ProtocolClass.configured(of(protocol).load(), protocol);
         var replayed = new Replay(scenario.instance(model, Map.of())).follow(scenario);
         if (!replayed.passed()) {
             throw new AssertionFailedError(String.join("\n", replayed.problems()));
@@ -89,7 +92,9 @@ public final class ProtocolCheck {
 
     /// A check within the default bounds, to be configured and run.
     public static ProtocolCheck of(Protocol<?> protocol) {
-        return new ProtocolCheck(protocol.getClass());
+        var check = new ProtocolCheck(protocol.getClass());
+        check.object = Optional.of(protocol);
+        return check;
     }
 
     /// A check within these bounds, to be configured and run.
@@ -174,6 +179,16 @@ public final class ProtocolCheck {
         wanted.checkAgainst(instance.model());
         loaded.warnings().forEach(warning -> System.err.println(warning.render()));
         var report = search(instance);
+        if (!wanted.isMetBy(report.verdict())
+                && report.verdict() instanceof Verdict.Failed failed) {
+            var wrapping = protocol.afterOverflow(loaded, failed.mistake());
+            if (wrapping.isPresent()) {
+                report = search(instance(wrapping.get()));
+                if (!(report.verdict() instanceof Verdict.Failed)) {
+                    System.err.println(wrapping.get().warnings().getLast().render());
+                }
+            }
+        }
         Warnings.of(report).forEach(it -> System.err.println("Warning: " + it.text() + "."));
         if (!wanted.isMetBy(report.verdict())) {
             var message = new FailureMessage(spec(), loaded, report).text(wanted);
@@ -199,7 +214,8 @@ public final class ProtocolCheck {
         var all = new LinkedHashMap<String, String>();
         loaded.variant().ifPresent(it -> all.putAll(it.settings()));
         all.putAll(settings);
-        var model = properties.isEmpty() ? loaded.model() : loaded.model().claiming(properties);
+        var whole = object.map(it -> ProtocolClass.configured(loaded, it)).orElseGet(loaded::model);
+        var model = properties.isEmpty() ? whole : whole.claiming(properties);
         return model.within(all, network);
     }
 

@@ -197,7 +197,8 @@ final class RefinementTable {
     private Stepper specification(int[] state) {
         if (specification == null) {
             var specified = claim(state).specification();
-            var model = Model.of(specified.specification().getClass());
+            var model =
+                    Model.of(specified.specification().getClass()).using(specified.specification());
             specification = new Stepper(model.within(specified.bounds()));
         }
         return specification;
