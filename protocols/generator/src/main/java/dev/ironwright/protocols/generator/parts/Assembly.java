@@ -160,7 +160,9 @@ final class Assembly {
     private boolean isWanted(Declared type, Set<String> words) {
         var isHostOfFields = layout.role(type).filter(Role::hasFields).isPresent();
         var isAction = roles().stream().flatMap(r -> r.actions().stream()).anyMatch(type::equals);
-        return (words.contains(type.name()) || isImplementation(type))
+        return (words.contains(type.name())
+                        || isImplementation(type)
+                        || model.staticImports(type, words).findAny().isPresent())
                 && !isHostOfFields
                 && !isAction;
     }

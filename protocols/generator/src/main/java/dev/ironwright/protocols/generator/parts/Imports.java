@@ -135,7 +135,19 @@ final class Imports {
                 words.stream()
                         .filter(word -> shared.contains(word) && !file.equals(model))
                         .map(word -> layout.base() + "." + model + "." + word);
-        return Stream.concat(ofModel, ofShared).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.of(ofModel, ofShared, staticsOfOtherPackages(words, file))
+                .flatMap(each -> each)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// Static imports from the model's classes in other packages, under their generated names.
+    private Stream<String> staticsOfOtherPackages(Set<String> words, String file) {
+        return layout.model().types().stream()
+                .filter(type -> !layout.topLevel(type).equals(file))
+                .flatMap(type ->
+                        layout.model()
+                                .staticImports(type, words)
+                                .map(name -> layout.qualified(type) + "." + name));
     }
 
     private static String last(ImportDeclaration declaration) {

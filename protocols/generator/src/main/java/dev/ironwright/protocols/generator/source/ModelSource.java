@@ -17,6 +17,8 @@ import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
 
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -228,6 +230,26 @@ public record ModelSource(
     /// The type at the first level in which this class is declared.
     public Optional<Declared> outermost(Class<?> type) {
         return types.stream().filter(each -> find(each, type).isPresent()).findFirst();
+    }
+
+    /// Those of these words that the model imports statically from a class in another package.
+    public Stream<String> staticImports(Declared from, Set<String> words) {
+        var type = from.type();
+        if (type.getPackageName().equals(protocol().type().getPackageName())) {
+            return Stream.empty();
+        }
+        return Stream.<Member>concat(
+                        Arrays.stream(type.getMethods()), Arrays.stream(type.getFields()))
+                .filter(member -> Modifier.isStatic(member.getModifiers()))
+                .map(Member::getName)
+                .filter(words::contains)
+                .filter(name -> imports.stream().anyMatch(each -> importsMember(each, type, name)));
+    }
+
+    private static boolean importsMember(ImportDeclaration each, Class<?> type, String name) {
+        return each.isStatic()
+                && each.getNameAsString()
+                        .equals(type.getName() + (each.isAsterisk() ? "" : "." + name));
     }
 
     /// True when what is imported belongs to the model.

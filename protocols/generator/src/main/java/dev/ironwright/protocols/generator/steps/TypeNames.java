@@ -90,6 +90,8 @@ public final class TypeNames implements Edits.Rule {
             case ClassOrInterfaceType type -> type(type);
             case FieldAccessExpr access when isScope(access) && access.toString().equals(API) ->
                     Optional.of("");
+            case FieldAccessExpr access when isScope(access) && isQualifiedHelper(access) ->
+                    Optional.of(access.getNameAsString());
             case NameExpr name when isScope(name) -> scope(name);
             case SimpleName name
                     when name.getParentNode().orElse(null) instanceof MethodCallExpr call
@@ -146,11 +148,21 @@ public final class TypeNames implements Edits.Rule {
                         .isPresent();
     }
 
+    /// Whether this is the fully qualified name of a model class that is not a host's state.
+    private boolean isQualifiedHelper(FieldAccessExpr access) {
+        return role(access.getNameAsString()).isEmpty()
+                && model.type(access.getNameAsString())
+                        .filter(it -> it.type().getName().equals(access.toString()))
+                        .isPresent();
+    }
+
     /// Qualifiers that the generated code does without.
     private boolean isLeftOut(String qualifier) {
         return qualifier.equals(API)
                 || model.isHome(qualifier)
-                || qualifier.equals(model.protocol().type().getPackageName());
+                || qualifier.equals(model.protocol().type().getPackageName())
+                || model.types().stream()
+                        .anyMatch(it -> qualifier.equals(it.type().getPackageName()));
     }
 
     /// `Lock` in `Lock.Host`, and `Acceptor` in `Acceptor.FRESH` when that is a value of the state.
