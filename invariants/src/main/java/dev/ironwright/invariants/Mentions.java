@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// Claim references: which fields, types of packets and bounds the claims of a model mention, in
 /// their components and their compiled code.
 ///
-/// Follows every call from a claim into other classes of the model's package. A field that is not
+/// Follows every call from a claim into other classes of the model. A field that is not
 /// mentioned may still matter: a claim that compares two whole states reads all of both.
 public final class Mentions {
 
@@ -147,9 +147,19 @@ public final class Mentions {
         }
     }
 
-    /// A class without a package shares it with those alone that have none.
+    /// The model is its package and, if it has a class loader of its own, all classes of that.
     private boolean isOfModel(String owner) {
-        return root.isEmpty() ? owner.indexOf('/') < 0 : owner.startsWith(root);
+        if (root.isEmpty() ? owner.indexOf('/') < 0 : owner.startsWith(root)) {
+            return true;
+        }
+        try {
+            return !owner.startsWith("[")
+                    && !loader.equals(Instance.class.getClassLoader())
+                    && loader.equals(
+                            Class.forName(owner.replace('/', '.'), false, loader).getClassLoader());
+        } catch (ClassNotFoundException | LinkageError _) {
+            return false;
+        }
     }
 
     private void follow() {

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.options;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,15 @@ public final class CommandLineBuilder {
     public CommandLineBuilder option(String name, Optional<?> value) {
         value.ifPresent(given -> parameter(name).parameter(given.toString()));
         return this;
+    }
+
+    /// The `--class-path` option, unless there are no entries.
+    public CommandLineBuilder classPath(List<Path> entries) {
+        var joined =
+                entries.stream()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator));
+        return entries.isEmpty() ? this : parameter("--class-path").parameter(joined);
     }
 
     /// Options with their values, which are empty for those that take none.

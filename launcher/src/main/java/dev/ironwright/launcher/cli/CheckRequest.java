@@ -125,6 +125,7 @@ record CheckRequest(
     private static String again(String command, ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder(command)
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .settings(choice.settings())
                 .all("--property", choice.properties())
                 .options(options.search().withoutCheckpoint().flags())

@@ -68,6 +68,7 @@ final class EstimateCommand implements Command {
             var again =
                     new CommandLineBuilder("estimate")
                             .parameter(choice.spec())
+                            .classPath(choice.classPath())
                             .settings(choice.settings())
                             .option("--network", options.text("--network"))
                             .option("--max-time", options.text("--max-time"))
@@ -118,6 +119,7 @@ final class EstimateCommand implements Command {
         settings.putAll(change.settings());
         return new CommandLineBuilder("check")
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .settings(settings)
                 .option("--network", network)
                 .options(change.options())

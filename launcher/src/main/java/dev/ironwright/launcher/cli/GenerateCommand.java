@@ -108,6 +108,7 @@ final class GenerateCommand implements Command {
     private static String again(ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder("generate")
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .option("--out", options.text("--out"))
                 .settings(choice.settings())
                 .option("--network", options.text("--network"))

@@ -116,6 +116,7 @@ record InductRequest(
     private static String again(ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder("induct")
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .settings(choice.settings())
                 .all("--invariant", options.all("--invariant"))
                 .all("--property", options.all("--property"))

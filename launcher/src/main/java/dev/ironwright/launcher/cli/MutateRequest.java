@@ -71,6 +71,7 @@ record MutateRequest(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, 
     private static String again(ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder("mutate")
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .settings(choice.settings())
                 .all("--property", choice.properties())
                 .option("--network", options.text("--network"))

@@ -36,7 +36,9 @@ final class Resumption {
         words.add(ModelPlace.in(Path.of(""), model).orElse(model));
         given.options()
                 .forEach((name, values) -> {
-                    if (!NOT_KEPT.contains(name)) {
+                    if (name.equals(ClassPathOption.NAME)) {
+                        add(words, name, List.of(ClassPathOption.absolute(given)));
+                    } else if (!NOT_KEPT.contains(name)) {
                         var whole =
                                 FILES.contains(name)
                                         ? values.stream().map(Resumption::whole)

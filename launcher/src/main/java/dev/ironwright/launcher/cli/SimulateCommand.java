@@ -119,6 +119,7 @@ final class SimulateCommand implements Command {
     private static String again(ModelChoice choice, WalkPlan plan, ParsedOptions options) {
         return new CommandLineBuilder("simulate")
                 .parameter(choice.spec())
+                .classPath(choice.classPath())
                 .settings(choice.settings())
                 .all("--property", choice.properties())
                 .option("--network", options.text("--network"))

@@ -20,6 +20,7 @@ import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.loader.Loader;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -192,7 +193,8 @@ public final class InductionJson {
                         ModelWords.bounds(report.instance()),
                         report.instance().setup().network(),
                         report.verdict(),
-                        Optional.of(claim));
+                        Optional.of(claim),
+                        Loader.classPath(report.instance().model()));
         return ItfTrace.json(origin, TraceTree.of(trace, report.instance()));
     }
 }

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Instance;
@@ -12,6 +13,8 @@ import dev.ironwright.workbench.run.Subject;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.StringBinding;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 import java.nio.file.Path;
@@ -33,6 +36,7 @@ public final class FormViewModel {
     private final StringBinding problem;
     private final ObservableValue<String> spec;
     private final Map<String, Input> inputs = new HashMap<>();
+    private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
     private boolean filled;
 
     /// What the user put in for a model.
@@ -46,6 +50,7 @@ public final class FormViewModel {
                         () -> commandLine(spec.getValue()),
                         spec,
                         bounds.wordsProperty(),
+                        classPath,
                         claims.onlyProperty(),
                         options.flags());
         problem =
@@ -96,6 +101,7 @@ public final class FormViewModel {
         var keep = input.bounds();
         var without = input.without();
         filled = true;
+        classPath.set(Loader.classPath(model.model()));
         var initial = model.variant().map(Variant::settings).orElse(Map.of());
         var type = model.model().bounds();
         var docs = model.sources().doc(type.record()).map(Docs::parameters).orElse(Map.of());
@@ -153,6 +159,7 @@ public final class FormViewModel {
     public String induction(String spec, List<String> invariants) {
         return new CommandLineBuilder("induct")
                 .parameter(spec)
+                .classPath(classPath.get())
                 .settings(bounds.wordsProperty().get())
                 .all("--invariant", invariants)
                 .options(network(Map.of()))
@@ -226,6 +233,7 @@ public final class FormViewModel {
             String name, String spec, List<String> only, Map<String, String> flags) {
         return new CommandLineBuilder(name)
                 .parameter(spec)
+                .classPath(classPath.get())
                 .settings(bounds.wordsProperty().get())
                 .all("--property", only)
                 .options(flags);

@@ -7,6 +7,7 @@ import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.Variant;
@@ -171,6 +172,7 @@ public final class ScenarioViewModel {
                         "", "", subject.spec(), subject.instance(), new Trace(initial, List.of()));
         return new CommandLineBuilder("scenario")
                 .parameter(subject.spec())
+                .classPath(Loader.classPath(subject.instance().model()))
                 .settings(subject.spec().contains(":") ? Map.of() : start.settings())
                 .option("--network", start.network().map(Network::label))
                 .toString();

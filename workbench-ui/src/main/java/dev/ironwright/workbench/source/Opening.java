@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -47,7 +48,16 @@ record Opening(
         } catch (LoadException e) {
             var problems =
                     e.diagnostics().stream().map(d -> Problem.of(Severity.ERROR, d)).toList();
-            return new Opening(home, files, before, new ModelState.Broken(words(e)), problems);
+            // The errors may be in other files of the project, whose repair must trigger a reload.
+            var broken = e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
+            var watched = new HashMap<>(DependencyFiles.of(spec, files, broken).contents());
+            watched.putAll(before.contents());
+            return new Opening(
+                    home,
+                    files,
+                    new DependencyFiles(watched),
+                    new ModelState.Broken(words(e)),
+                    problems);
         } catch (MistakeException e) {
             var sources = files.stream().flatMap(file -> source(file).stream()).toList();
             var problems = Loader.mistakes(e).stream().map(m -> Problem.of(m, sources)).toList();

@@ -61,6 +61,14 @@ final class ModelFiles {
                 warnAboutUnrelated(file);
             }
         }
+        project.stream()
+                .filter(file ->
+                        protocols.contains(file) && !isSelected(file) && hasTopLevelClaim(file))
+                .forEach(file ->
+                        warn(
+                                file,
+                                "it declares another protocol; move claims about this one to a file"
+                                        + " of their own"));
         warnings.addAll(tree.warnings());
     }
 
@@ -127,6 +135,15 @@ final class ModelFiles {
                         .anyMatch(type ->
                                 !type.supertypes().isEmpty()
                                         && !Collections.disjoint(type.components(), VIEWS));
+    }
+
+    /// Whether a top-level record in the file ranges over this model's states.
+    private boolean hasTopLevelClaim(SourceOutline file) {
+        return file.types().stream()
+                .filter(type -> type.topLevel() && !Collections.disjoint(type.supertypes(), PARTS))
+                .flatMap(type -> type.components().stream())
+                .flatMap(name -> tree.resolve(file, name).stream())
+                .anyMatch(main::equals);
     }
 
     /// Repeats because a claim may be about a message that only an added action sends.
@@ -217,13 +234,13 @@ final class ModelFiles {
         if (tree.isTestOnly(file) && tree.inherits(file, ACTIONS)) {
             return Optional.of(
                     "test sources cannot add actions to a protocol in src/main; move the file"
-                        + " there");
+                            + " there");
         }
         if (!tree.siblings().contains(file)
                 && file.names().stream().anyMatch(it -> it.startsWith("org.junit."))) {
             return Optional.of(
                     "it is a test class; move the model's actions and claims to a file of their"
-                        + " own");
+                            + " own");
         }
         return Optional.empty();
     }
@@ -238,7 +255,7 @@ final class ModelFiles {
                 warn(
                         file,
                         "it refers to none of the model's types; to check its actions and claims,"
-                            + " nest them in the protocol");
+                                + " nest them in the protocol");
             }
         } catch (LoadException e) {
             warn(
