@@ -25,4 +25,16 @@
       <artifactId>pcollections</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- The generator copies these sources into its projects. -->
+      <resource>
+        <directory>src/main/java</directory>
+        <includes>
+          <include>**/internal/collect/*.java</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.StableSet;
+
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +47,6 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
     public Set<HostId> sources(Predicate<? super M> like) {
         var sources = new TreeSet<HostId>();
         packets.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));
-        return Set.copyOf(sources);
+        return StableSet.copyOf(sources);
     }
 }

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.StableSet;
+
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +43,7 @@ public record Packets<M extends Message>(List<Packet<M>> all) implements Iterabl
     public Set<HostId> sources(Predicate<? super M> like) {
         var sources = new TreeSet<HostId>();
         all.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));
-        return Set.copyOf(sources);
+        return StableSet.copyOf(sources);
     }
 
     @Override

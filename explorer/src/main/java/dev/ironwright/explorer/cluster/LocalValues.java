@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.cluster;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -13,6 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LocalValues {
 
     private final Map<Long, Object> values = new ConcurrentHashMap<>();
+    private final StateEquivalence equivalence;
+
+    public LocalValues(StateEquivalence equivalence) {
+        this.equivalence = equivalence;
+    }
 
     /// The word by which other processes know a value.
     ///
@@ -46,6 +52,14 @@ public final class LocalValues {
                     "two values have the same hash, so that processes would take one for the other:"
                             + " value=%s other=%s".formatted(value, known),
                     "A hashCode() of fewer bits than the values need; use a record.");
+        }
+        if (known != null && !equivalence.equivalent(known, value)) {
+            throw refused(
+                    value,
+                    "a cluster search cannot distinguish equal values that behave differently:"
+                            + " value=%s other=%s".formatted(value, known),
+                    "Use a List where order matters and Set.copyOf or Map.copyOf elsewhere,"
+                            + " and compare values with equals.");
         }
     }
 

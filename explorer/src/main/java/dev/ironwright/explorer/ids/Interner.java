@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.ids;
 
+import com.google.common.base.Equivalence;
+
 import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Gives equal values equal, dense ids, and each id the random word that it adds to a fingerprint.
+/// Gives equivalent values one dense id, and each id the word that it adds to a fingerprint.
 ///
 /// Writers hold the lock of the tables; words may be read by anyone who came by the id.
 public final class Interner {
@@ -21,12 +23,19 @@ public final class Interner {
     private final List<Object> values = new ArrayList<>();
     private final Set<Long> taken = new HashSet<>();
     private final Map<Integer, Long> moved = new HashMap<>();
+    private final Equivalence<Object> equivalence;
     private final String slot;
     private final long salt;
     private volatile long[] words = new long[16];
 
     /// @param slot names the slot, so that a value counts differently in each
     public Interner(String slot) {
+        this(slot, Equivalence.equals());
+    }
+
+    /// @param equivalence decides which values share an id
+    public Interner(String slot, Equivalence<Object> equivalence) {
+        this.equivalence = equivalence;
         this.slot = slot;
         salt = StableHash.of(slot);
     }
@@ -35,7 +44,8 @@ public final class Interner {
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when it is null or can change
     public int id(@Nullable Object value) {
-        var known = ids.get(value);
+        var key = equivalence.wrap(value);
+        var known = ids.get(key);
         if (known != null) {
             return known;
         }
@@ -52,7 +62,7 @@ public final class Interner {
         }
         words[id] = word;
         values.add(value);
-        ids.put(value, id);
+        ids.put(key, id);
         return id;
     }
 

@@ -4,6 +4,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Multiset;
 
+import dev.ironwright.protocols.internal.collect.StableHashMap;
+import dev.ironwright.protocols.internal.collect.StableHashSet;
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -138,6 +142,8 @@ public final class StableHash {
         private static boolean immutable(Class<?> type) {
             var name = type.getName();
             return name.startsWith("java.util.ImmutableCollections")
+                    || type == StableSet.class
+                    || type == StableMap.class
                     || name.startsWith("org.pcollections.")
                     || IMMUTABLE_OF_COLLECTIONS.matcher(name).matches()
                     || name.startsWith("com.google.common.collect.") && name.contains("mmutable")
@@ -162,7 +168,11 @@ public final class StableHash {
                                     Mistake.Kind.MUTABLE_STATE,
                                     Mistake.Site.of(type),
                                     "a state or message holds what can change: type="
-                                            + type.getTypeName(),
+                                            + (type == StableHashSet.class
+                                                                    || type == StableHashMap.class
+                                                            ? type.getSuperclass()
+                                                            : type)
+                                                    .getTypeName(),
                                     "Copy collections in the record's compact constructor"
                                         + " (List.copyOf, Set.copyOf, Map.copyOf); use a list in"
                                         + " place of an array.")

@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.partialorder;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
@@ -16,6 +18,7 @@ final class HostGraph {
 
     private final List<Object> states;
     private final List<Element> elements;
+    private final StateEquivalence equivalence;
     private final Map<Object, Integer> ids = new HashMap<>();
     private final @Nullable Cell[][] cells;
     private final BitSet[] able;
@@ -34,13 +37,15 @@ final class HostGraph {
             List<Object> states,
             List<Element> elements,
             List<Map<Integer, Cell>> filled,
-            List<BitSet> answers) {
+            List<BitSet> answers,
+            StateEquivalence equivalence) {
+        this.equivalence = equivalence;
         this.states = List.copyOf(states);
         this.elements = List.copyOf(elements);
         cells = new Cell[states.size()][elements.size()];
         able = new BitSet[states.size()];
         for (int state = 0; state < states.size(); state++) {
-            ids.put(states.get(state), state);
+            ids.put(equivalence.wrap(states.get(state)), state);
             able[state] = new BitSet(elements.size());
             for (var each : filled.get(state).entrySet()) {
                 cells[state][each.getKey()] = each.getValue();
@@ -95,7 +100,7 @@ final class HostGraph {
 
     /// The id of a state, or -1 when it was not thought possible.
     int idOf(Object state) {
-        return ids.getOrDefault(state, -1);
+        return ids.getOrDefault(equivalence.wrap(state), -1);
     }
 
     List<Element> elements() {

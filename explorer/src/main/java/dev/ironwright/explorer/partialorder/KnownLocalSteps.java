@@ -2,6 +2,7 @@ package dev.ironwright.explorer.partialorder;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Ghost;
@@ -36,7 +37,8 @@ final class KnownLocalSteps {
     private final int mostCells;
     private final SentPackets sends;
     private final List<Host> hosts = new ArrayList<>();
-    private final Map<Packet<?>, Integer> packetIds = new HashMap<>();
+    private final StateEquivalence equivalence;
+    private final Map<Object, Integer> packetIds = new HashMap<>();
     private final List<Packet<?>> packets = new ArrayList<>();
     private int asked;
 
@@ -70,6 +72,7 @@ final class KnownLocalSteps {
 
     KnownLocalSteps(Instance instance, int mostCells) {
         this.instance = instance;
+        equivalence = StateEquivalence.of(instance.model());
         this.mostCells = mostCells;
         steps = new StepRunner(instance);
         sends =
@@ -111,15 +114,15 @@ final class KnownLocalSteps {
         return new LocalGraph(instance, sends, graphs, packets);
     }
 
-    private static void addState(Host at, Object state) {
-        at.ids.put(state, at.states.size());
+    private void addState(Host at, Object state) {
+        at.ids.put(equivalence.wrap(state), at.states.size());
         at.states.add(state);
         at.cells.add(new HashMap<>());
         at.answers.add(new HashMap<>());
     }
 
     private void addPacket(Packet<?> packet) {
-        if (packetIds.putIfAbsent(packet, packets.size()) != null) {
+        if (packetIds.putIfAbsent(equivalence.wrap(packet), packets.size()) != null) {
             return;
         }
         packets.add(packet);
@@ -189,7 +192,7 @@ final class KnownLocalSteps {
             cells.add(filled);
             answers.add(answered);
         }
-        return new HostGraph(at.states, elements, cells, answers);
+        return new HostGraph(at.states, elements, cells, answers, equivalence);
     }
 
     /// @param answered is not empty when some action does not skip
@@ -224,7 +227,10 @@ final class KnownLocalSteps {
         var ids = sent.stream().mapToInt(packet -> known(packetIds, packet)).toArray();
         var seen = seen(new Ghost.HostStep(self, chosen.action.action(), chosen.read, sent));
         var consumes = chosen.read.isPresent() && instance.setup().network().consumes();
-        if (!seen && !consumes && ids.length == 0 && chosen.move.next().equals(state)) {
+        if (!seen
+                && !consumes
+                && ids.length == 0
+                && equivalence.equivalent(chosen.move.next(), state)) {
             return; // a stutter is no step
         }
         int action = instance.actions().indexOf(chosen.action);
@@ -237,8 +243,8 @@ final class KnownLocalSteps {
                         seen));
     }
 
-    private static int known(Map<?, Integer> ids, Object value) {
-        var id = ids.get(value);
+    private int known(Map<?, Integer> ids, Object value) {
+        var id = ids.get(equivalence.wrap(value));
         if (id == null) {
             throw new UnknownException();
         }

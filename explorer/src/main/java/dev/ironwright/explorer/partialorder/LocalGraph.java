@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
@@ -21,7 +22,8 @@ public final class LocalGraph {
     private final SentPackets sends;
     private final List<HostGraph> hosts;
     private final List<Packet<?>> packets;
-    private final Map<Packet<?>, Integer> packetIds = new HashMap<>();
+    private final StateEquivalence equivalence;
+    private final Map<Object, Integer> packetIds = new HashMap<>();
     private final int[] elementOfPacket;
     private final List<int[]> packetOfElement = new ArrayList<>();
     private final List<Map<Action<?>, Integer>> ownElements = new ArrayList<>();
@@ -29,12 +31,13 @@ public final class LocalGraph {
     LocalGraph(
             Instance instance, SentPackets sends, List<HostGraph> hosts, List<Packet<?>> packets) {
         this.instance = instance;
+        equivalence = StateEquivalence.of(instance.model());
         this.sends = sends;
         this.hosts = List.copyOf(hosts);
         this.packets = List.copyOf(packets);
         elementOfPacket = new int[packets.size()];
         for (int packet = 0; packet < packets.size(); packet++) {
-            packetIds.put(packets.get(packet), packet);
+            packetIds.put(equivalence.wrap(packets.get(packet)), packet);
         }
         hosts.forEach(this::index);
     }
@@ -44,7 +47,7 @@ public final class LocalGraph {
         var received = new int[host.elements().size()];
         for (int e = 0; e < received.length; e++) {
             var element = host.elements().get(e);
-            received[e] = element.packet().map(packetIds::get).orElse(-1);
+            received[e] = element.packet().map(equivalence::wrap).map(packetIds::get).orElse(-1);
             if (received[e] >= 0) {
                 elementOfPacket[received[e]] = e;
             } else {
@@ -97,7 +100,7 @@ public final class LocalGraph {
 
     /// The id of a packet, or -1 when it was not thought possible.
     int packetId(Packet<?> packet) {
-        return packetIds.getOrDefault(packet, -1);
+        return packetIds.getOrDefault(equivalence.wrap(packet), -1);
     }
 
     /// The element of the receiving host that delivers a packet.

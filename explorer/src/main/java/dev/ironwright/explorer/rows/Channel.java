@@ -2,6 +2,7 @@ package dev.ironwright.explorer.rows;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.ids.StableHash;
@@ -53,7 +54,7 @@ public final class Channel {
     /// What all channels share.
     ///
     /// @param ticks how many a clock can show
-    record Setting(List<HostId> hosts, Network network, int ticks) {}
+    record Setting(List<HostId> hosts, Network network, int ticks, StateEquivalence equivalence) {}
 
     /// @param received the messages that some action of the receiving host takes
     /// @param newKind told when a message of another type than all before is sent here
@@ -74,7 +75,7 @@ public final class Channel {
         source = setting.hosts.get(from);
         destination = setting.hosts.get(to);
         var name = source + "→" + destination;
-        messages = new Interner(name);
+        messages = new Interner(name, setting.equivalence);
         salt = StableHash.of(name);
         content(ImmutableIntArray.of());
     }

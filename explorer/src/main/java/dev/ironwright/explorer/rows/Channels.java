@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.rows;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.model.Instance;
 
@@ -25,7 +26,12 @@ public final class Channels {
     public Channels(Instance instance, int firstSlot, Receives receives) {
         var setup = instance.setup();
         int ticks = setup.faults().clocks().map(clocks -> clocks.last() + 1).orElse(0);
-        setting = new Channel.Setting(instance.hosts(), setup.network(), ticks);
+        setting =
+                new Channel.Setting(
+                        instance.hosts(),
+                        setup.network(),
+                        ticks,
+                        StateEquivalence.of(instance.model()));
         this.firstSlot = firstSlot;
         this.receives = receives;
         between = new Channel[instance.hosts().size()][instance.hosts().size()];

@@ -14,6 +14,7 @@ import dev.ironwright.explorer.cluster.PartitionMerge;
 import dev.ironwright.explorer.cluster.StableStates;
 import dev.ironwright.explorer.cluster.StateBlock;
 import dev.ironwright.explorer.cluster.ValueCoding;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.HeapSet;
 import dev.ironwright.explorer.store.PackedLayout;
@@ -50,7 +51,7 @@ public final class ClusterMember {
     private final Tables tables;
     private final Monitor monitor;
     private final ValueCoding coding;
-    private final LocalValues values = new LocalValues();
+    private final LocalValues values;
     private final StableStates stable;
     private final Set<Long> told = ConcurrentHashMap.newKeySet();
     private final String name = UUID.randomUUID().toString();
@@ -106,6 +107,7 @@ public final class ClusterMember {
     public ClusterMember(Tables tables, Monitor monitor) {
         this.tables = tables;
         this.monitor = monitor;
+        values = new LocalValues(StateEquivalence.of(tables.instance().model()));
         stable = new StableStates(tables, values);
         coding = new ValueCoding(tables.instance().model().type().getClassLoader());
     }

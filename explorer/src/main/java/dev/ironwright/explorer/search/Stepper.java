@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.search;
 
+import com.google.common.primitives.ImmutableIntArray;
+
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
@@ -31,7 +33,11 @@ public final class Stepper {
 
     /// The initial states, in a fixed order.
     public List<GlobalState> initial() {
-        return tables.initial().stream().map(values::of).distinct().toList();
+        return tables.initial().stream()
+                .map(ImmutableIntArray::copyOf)
+                .distinct()
+                .map(state -> values.of(state.toArray()))
+                .toList();
     }
 
     /// Every step that is enabled in this state, in a fixed order.

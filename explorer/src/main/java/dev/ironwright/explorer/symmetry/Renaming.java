@@ -14,6 +14,9 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.SetMultimap;
 
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.protocols.internal.collect.ValueOrder;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Constructor;
@@ -22,8 +25,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,7 +155,9 @@ record Renaming(
                 copy.addAll(images);
                 yield Collections.unmodifiableNavigableSet(copy);
             }
-            case Set<?> _ -> Set.copyOf(images);
+            case Set<?> _ when ValueOrder.hasOwnOrder(values) ->
+                    Collections.unmodifiableSequencedSet(new LinkedHashSet<>(images));
+            case Set<?> _ -> StableSet.copyOf(images);
             case ImmutableCollection<?> _ -> ImmutableList.copyOf(images);
             default -> List.copyOf(images);
         };
@@ -159,7 +165,7 @@ record Renaming(
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object map(Map<?, ?> values) {
-        var images = new HashMap<Object, Object>();
+        var images = new LinkedHashMap<Object, Object>();
         boolean same = true;
         for (var entry : values.entrySet()) {
             var key = apply(entry.getKey());
@@ -180,7 +186,10 @@ record Renaming(
                 copy.putAll(images);
                 yield Collections.unmodifiableNavigableMap(copy);
             }
-            default -> Map.copyOf(images);
+            default ->
+                    ValueOrder.hasOwnOrder(values.keySet())
+                            ? Collections.unmodifiableSequencedMap(images)
+                            : StableMap.copyOf(images);
         };
     }
 

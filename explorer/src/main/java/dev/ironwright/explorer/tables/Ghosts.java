@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.tables;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.rows.Event;
@@ -21,7 +22,7 @@ final class Ghosts {
     private final boolean cached;
     private final Steps steps;
     private final Optional<Ghost<?>> first;
-    private final Interner values = new Interner("ghost");
+    private final Interner values;
     private final PairMap after = new PairMap();
     private final Journal journal;
     private final Map<Integer, Event> events = new HashMap<>();
@@ -34,6 +35,7 @@ final class Ghosts {
         this.journal = journal;
         this.steps = steps;
         this.first = first;
+        values = new Interner("ghost", StateEquivalence.of(tables.instance().model()));
     }
 
     /// Callers hold the lock.

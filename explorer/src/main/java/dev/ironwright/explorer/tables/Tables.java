@@ -6,6 +6,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.environment.Environments;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.rows.Channel;
@@ -51,7 +52,7 @@ public final class Tables {
     private final int hosts;
     private final List<Local> locals;
     private final List<Interner> states;
-    private final Interner shared = new Interner("shared");
+    private final Interner shared;
     private final Cells cells;
     private final Steps steps;
     private final Ghosts ghosts;
@@ -102,7 +103,12 @@ public final class Tables {
                 IntStream.range(0, Math.max(1, hosts))
                         .mapToObj(host -> hosts == 0 ? new NoHost(instance) : instance.local(host))
                         .toList();
-        states = instance.hosts().stream().map(host -> new Interner(host.toString())).toList();
+        var equivalence = StateEquivalence.of(instance.model());
+        shared = new Interner("shared", equivalence);
+        states =
+                instance.hosts().stream()
+                        .map(host -> new Interner(host.toString(), equivalence))
+                        .toList();
         steps = new Steps(instance);
         ghosts = new Ghosts(this, steps, instance.setup().ghost(), journal);
         cells = new Cells(this, steps);

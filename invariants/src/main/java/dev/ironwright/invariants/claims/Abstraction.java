@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Refinement;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 final class Abstraction {
 
     private final Tables tables;
+    private final StateEquivalence equivalence;
     private final ClaimEvaluator evaluator;
     private final List<ObservedPart> places = new ArrayList<>();
     private final List<Integer> located;
@@ -31,6 +33,7 @@ final class Abstraction {
 
     Abstraction(Tables tables, Places all, ClaimType type) {
         this.tables = tables;
+        equivalence = StateEquivalence.of(tables.instance().model());
         evaluator = new ClaimEvaluator(tables, type);
         located = evaluator.located();
         for (int component : located) {
@@ -98,7 +101,7 @@ final class Abstraction {
                             refinement,
                             "abstraction",
                             () -> Objects.requireNonNull(refinement.abstraction(), "it is null"));
-            Integer id = ids.putIfAbsent(value, values.size());
+            Integer id = ids.putIfAbsent(equivalence.wrap(value), values.size());
             if (id == null) {
                 id = values.size();
                 values.add(value);

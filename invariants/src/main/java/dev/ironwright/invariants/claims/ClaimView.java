@@ -76,7 +76,7 @@ sealed interface ClaimView {
 
         private boolean changes(int[] before, int[] state) {
             int slot = parts.getFirst().slot();
-            return before[slot] != state[slot];
+            return !values.getFirst().equal(before[slot], state[slot]);
         }
 
         private int fold(int folded, int seen) {

@@ -1,7 +1,9 @@
 package dev.ironwright.invariants.claims;
 
+import com.google.common.base.Equivalence;
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.Tables;
@@ -216,7 +218,11 @@ public sealed interface ObservedPart
 
         @Override
         public List<?> values(int view) {
-            return reader.packets(view).stream().distinct().toList();
+            return reader.packets(view).stream()
+                    .map(StateEquivalence.STRICT::wrap)
+                    .distinct()
+                    .map(Equivalence.Wrapper::get)
+                    .toList();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.reading.PartsRead;
 
@@ -7,7 +8,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /// The values of one slot as claims see them: those of which they have read the same are one.
@@ -17,21 +17,31 @@ final class SeenValues {
     private static final int UNSEEN = -1;
 
     private final Tables tables;
+    private final StateEquivalence equivalence;
     private final int slot;
     private final PartsRead read;
-    private final Map<List<?>, Integer> ids = new HashMap<>();
+    private final Map<Object, Integer> ids = new HashMap<>();
 
     /// What is seen of each value, plus 1.
     private volatile int[] seen = new int[16];
 
     SeenValues(Tables tables, int slot, PartsRead read) {
         this.tables = tables;
+        equivalence = StateEquivalence.of(tables.instance().model());
         this.slot = slot;
         this.read = read;
     }
 
     PartsRead read() {
         return read;
+    }
+
+    /// Returns true if the values behind two ids are equal, which different states can be.
+    boolean equal(int one, int other) {
+        return one == other
+                || equivalence.hasDistinguished()
+                        && ObservedPart.valueOf(tables, slot, one)
+                                .equals(ObservedPart.valueOf(tables, slot, other));
     }
 
     /// True when claims see no difference between two values.
@@ -49,7 +59,7 @@ final class SeenValues {
     private int look(int value) {
         synchronized (tables) {
             var parts = read.of(ObservedPart.valueOf(tables, slot, value));
-            int id = ids.computeIfAbsent(parts, _ -> ids.size());
+            int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(parts), _ -> ids.size());
             if (value >= seen.length) {
                 seen = Arrays.copyOf(seen, Math.max(2 * seen.length, value + 1));
             }

@@ -100,7 +100,11 @@ final class ModelCopy extends ClassLoader {
     }
 
     private byte[] compiled(String name) throws ClassNotFoundException {
-        try (var bytes = model.getResourceAsStream(name.replace('.', '/') + ".class")) {
+        // The copy must iterate and overflow like the class that the loader defined.
+        var path = name.replace('.', '/');
+        var rewritten = model.getResourceAsStream(path + ".rewritten");
+        try (var bytes =
+                rewritten != null ? rewritten : model.getResourceAsStream(path + ".class")) {
             if (bytes == null || !model.equals(model.loadClass(name).getClassLoader())) {
                 throw new ClassNotFoundException(name);
             }

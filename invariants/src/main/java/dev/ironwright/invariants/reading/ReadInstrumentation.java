@@ -6,6 +6,8 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import dev.ironwright.protocols.internal.collect.StableSet;
+
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -89,6 +91,11 @@ final class ReadInstrumentation {
             to.dup().loadConstant(field.name().stringValue()).invokestatic(NOTES, "read", READ);
         } else if (comparesReferences(element)) {
             to.dup2().loadConstant(self).invokestatic(NOTES, "comparedByIdentity", BY_IDENTITY);
+        } else if (element instanceof InvokeInstruction call
+                && call.owner().asSymbol().displayName().equals(StableSet.class.getSimpleName())
+                && call.name().equalsString("ordered")) {
+            // Sorting reads the elements by reflection. Hashing them records those reads.
+            to.dup().invokevirtual(CD_Object, "hashCode", MethodTypeDesc.of(CD_int)).pop();
         } else if (isOpaque(element)) {
             to.loadConstant(self).invokestatic(NOTES, "untracked", UNTRACKED);
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.model;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collector;
@@ -53,6 +55,31 @@ public final class Exact {
     /// As `LongStream.sum`.
     public static long sum(LongStream values) {
         return values.reduce(0, Math::addExact);
+    }
+
+    /// As `Number.longValue`.
+    public static long longValue(Number value) {
+        return switch (value) {
+            case BigInteger big -> big.longValueExact();
+            case BigDecimal big -> big.toBigInteger().longValueExact();
+            case Double _, Float _ -> toLong(value.doubleValue());
+            default -> value.longValue();
+        };
+    }
+
+    /// As `Number.intValue`.
+    public static int intValue(Number value) {
+        return Math.toIntExact(longValue(value));
+    }
+
+    /// As `Number.shortValue`.
+    public static short shortValue(Number value) {
+        return toShort(intValue(value));
+    }
+
+    /// As `Number.byteValue`.
+    public static byte byteValue(Number value) {
+        return toByte(intValue(value));
     }
 
     /// As `Collectors.summingInt`.

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.model;
 
+import dev.ironwright.protocols.internal.collect.ValueOrder;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -73,9 +75,14 @@ public final class Records {
         }
     }
 
-    /// The value of one component.
+    /// Returns the stored value of a component, which an overridden accessor could hide.
     public static Object get(RecordComponent component, Object record) {
         try {
+            for (var field : ValueOrder.fields(component.getDeclaringRecord())) {
+                if (field.getName().equals(component.getName())) {
+                    return field.get(record);
+                }
+            }
             var accessor = component.getAccessor();
             accessor.setAccessible(true);
             return accessor.invoke(record);

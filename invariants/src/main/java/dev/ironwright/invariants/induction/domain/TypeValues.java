@@ -9,6 +9,8 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.protocols.AtMost;
 import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Range;
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.model.Domains;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Parameter;
@@ -196,7 +198,13 @@ record TypeValues(Domains domains, int most) {
             for (var smaller : List.copyOf(all)) {
                 var set = (Set<?>) smaller;
                 if (set.size() < largest) {
-                    all.add(ImmutableSet.builder().addAll(set).add(element).build());
+                    all.add(
+                            ImmutableSet.copyOf(
+                                    StableSet.copyOf(
+                                            ImmutableSet.builder()
+                                                    .addAll(set)
+                                                    .add(element)
+                                                    .build())));
                 }
             }
             checkSize(site, all);
@@ -229,10 +237,12 @@ record TypeValues(Domains domains, int most) {
             for (var smaller : List.copyOf(all)) {
                 for (var value : values) {
                     all.add(
-                            ImmutableMap.builder()
-                                    .putAll((Map<?, ?>) smaller)
-                                    .put(key, value)
-                                    .buildOrThrow());
+                            ImmutableMap.copyOf(
+                                    StableMap.ordered(
+                                            ImmutableMap.builder()
+                                                    .putAll((Map<?, ?>) smaller)
+                                                    .put(key, value)
+                                                    .buildOrThrow())));
                 }
                 checkSize(site, all);
             }

@@ -66,7 +66,7 @@ public final class ExactArithmetic {
 
     private ExactArithmetic() {}
 
-    /// The class with exact arithmetic; the same bytes when it has none.
+    /// Returns the class with exact arithmetic and with [StableCollections].
     ///
     /// @param classes provides the class files of the types that the code uses; stack maps need
     ///     their common superclasses
@@ -76,10 +76,11 @@ public final class ExactArithmetic {
                         .orElse(ClassHierarchyResolver.defaultResolver())
                         .cached();
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
-        var type = file.parse(classFile);
+        var ordered = StableCollections.in(classFile, file);
+        var type = file.parse(ordered);
         return type.methods().stream().anyMatch(ExactArithmetic::calculates)
                 ? file.transformClass(type, transform())
-                : classFile;
+                : ordered;
     }
 
     /// Makes the compiled classes in these folders exact: the build's part, for built-in protocols,

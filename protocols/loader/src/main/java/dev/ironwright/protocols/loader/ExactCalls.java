@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.bytecode.NarrowingMethods;
 import dev.ironwright.protocols.model.Exact;
 
 import java.lang.classfile.CodeBuilder;
@@ -8,6 +9,7 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
@@ -16,6 +18,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// The JDK's methods that wrap round, and what says the same exactly.
 final class ExactCalls {
@@ -55,8 +58,27 @@ final class ExactCalls {
 
     /// The same for a method reference, such as `Integer::sum`.
     static Optional<Consumer<CodeBuilder>> of(InvokeDynamicInstruction call) {
+        // A bound receiver would have to match the replacement's parameter type exactly.
+        return redirect(
+                call,
+                argument ->
+                        call.typeSymbol().parameterCount() > 0
+                                        && argument instanceof DirectMethodHandleDesc method
+                                        && narrows(method.owner(), method.methodName())
+                                ? argument
+                                : exact(argument));
+    }
+
+    /// Returns true for `Long.intValue` and the other conversions that can lose high bits.
+    static boolean narrows(ClassDesc owner, String name) {
+        return NarrowingMethods.contains(owner.packageName() + "." + owner.displayName(), name);
+    }
+
+    /// Returns the call site with its bootstrap arguments mapped, unless none of them changes.
+    static Optional<Consumer<CodeBuilder>> redirect(
+            InvokeDynamicInstruction call, UnaryOperator<ConstantDesc> mapping) {
         var before = call.bootstrapArgs();
-        var after = before.stream().map(ExactCalls::exact).toArray(ConstantDesc[]::new);
+        var after = before.stream().map(mapping).toArray(ConstantDesc[]::new);
         if (before.equals(Arrays.asList(after))) {
             return Optional.empty();
         }
@@ -78,7 +100,9 @@ final class ExactCalls {
                         DirectMethodHandleDesc.Kind.STATIC,
                         found.get().owner(),
                         found.get().name(),
-                        method.invocationType());
+                        method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
+                                ? received(method.owner(), type)
+                                : method.invocationType());
             }
         }
         return argument;
@@ -92,6 +116,9 @@ final class ExactCalls {
     }
 
     private static Optional<Exactly> exactly(ClassDesc owner, String name, MethodTypeDesc type) {
+        if (narrows(owner, name)) {
+            return Optional.of(new Exactly(EXACT, name));
+        }
         var isOfFractions = type.returnType().descriptorString().matches("[DF]");
         return Optional.ofNullable(
                         METHODS.get(
@@ -102,6 +129,8 @@ final class ExactCalls {
     }
 
     private static MethodTypeDesc received(ClassDesc owner, MethodTypeDesc type) {
-        return type.insertParameterTypes(0, owner);
+        return type.insertParameterTypes(
+                0,
+                owner.packageName().equals("java.util.stream") ? owner : ConstantDescs.CD_Number);
     }
 }

@@ -24,6 +24,9 @@ final class ModelClassLoader extends URLClassLoader {
 
     private static final String CLASS = ".class";
 
+    /// The suffix under which a class file is served as it is defined, after rewriting.
+    private static final String REWRITTEN = ".rewritten";
+
     private final Map<String, byte[]> classFiles;
     private final Predicate<String> isModel;
     private final List<Path> classPath;
@@ -94,6 +97,13 @@ final class ModelClassLoader extends URLClassLoader {
     /// model has changed.
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
+        if (name.endsWith(REWRITTEN)) {
+            var type = name.substring(0, name.length() - REWRITTEN.length()).replace('/', '.');
+            var compiled = classFiles.get(type);
+            return compiled == null || !isModel.test(type)
+                    ? null
+                    : new ByteArrayInputStream(ExactArithmetic.in(compiled, this));
+        }
         var code =
                 name.endsWith(CLASS)
                         ? classFiles.get(

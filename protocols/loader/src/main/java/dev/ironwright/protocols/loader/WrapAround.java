@@ -1,11 +1,14 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.bytecode.StackEffect;
+
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +70,10 @@ final class WrapAround {
 
     /// True when the instruction at this index of the code may wrap.
     boolean isMeantAt(int index) {
+        if (code.get(index) instanceof InvokeInstruction call) {
+            return ExactCalls.narrows(call.owner().asSymbol(), call.name().stringValue())
+                    && goesIntoBits(index);
+        }
         var opcode = opcode(index);
         if (!PASSING.contains(opcode)) {
             return false;

@@ -3,6 +3,8 @@ package dev.ironwright.protocols.generator.compile;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 
+import dev.ironwright.protocols.internal.bytecode.NarrowingMethods;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
@@ -35,6 +37,17 @@ record ExactCalls(Trees trees, ExactText.Names names) {
         return METHODS.getOrDefault(method.getEnclosingElement() + "." + method.getSimpleName(), "")
                 .replaceFirst("\\bMath\\b", names.math())
                 .replaceFirst("\\bExact\\b", names.exact());
+    }
+
+    /// Returns the name of the method if it is `Long.intValue` or similar, and otherwise "".
+    String narrowing(TreePath path) {
+        var method = trees.getElement(path);
+        var name = method == null ? "" : method.getSimpleName().toString();
+        return method != null
+                        && NarrowingMethods.contains(
+                                String.valueOf(method.getEnclosingElement()), name)
+                ? name
+                : "";
     }
 
     /// What a method returns.

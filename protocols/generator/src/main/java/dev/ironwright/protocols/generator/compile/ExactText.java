@@ -10,10 +10,11 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Rewrites Java files so that arithmetic that overflows throws an `ArithmeticException`, as it does
-/// in a model.
+/// in a model, and so that hash collections iterate in the same order as in a model.
 public final class ExactText {
 
     /// The word where it is more than the qualifier of a method.
@@ -25,16 +26,28 @@ public final class ExactText {
     ///
     /// @param exact the simple name of the runtime's class `Exact`
     public static Map<String, String> of(Map<String, String> sources, String exact) {
+        return of(sources, name -> name.equals("Exact") ? exact : name);
+    }
+
+    /// Returns the rewritten files by path.
+    ///
+    /// @param runtime maps the simple name of a runtime class to its name in the project
+    public static Map<String, String> of(
+            Map<String, String> sources, UnaryOperator<String> runtime) {
         var hasOther = sources.values().stream().anyMatch(it -> OTHER_MATH.matcher(it).find());
         var math = hasOther ? "java.lang.Math" : "Math";
         return InMemory.read(
                 sources,
                 Classpath.options(),
-                task -> rewritten(sources, (JavacTask) task, new Names(math, exact)));
+                task -> rewritten(sources, (JavacTask) task, new Names(math, runtime)));
     }
 
     /// What the classes with exact methods are called.
-    record Names(String math, String exact) {}
+    record Names(String math, UnaryOperator<String> runtime) {
+        String exact() {
+            return runtime.apply("Exact");
+        }
+    }
 
     private static Map<String, String> rewritten(
             Map<String, String> sources, JavacTask task, Names names) {
@@ -48,6 +61,8 @@ public final class ExactText {
                 var path = unit.getSourceFile().getName();
                 var writer = new ExactWriter(trees, unit, sources.getOrDefault(path, ""), names);
                 writer.scan(new TreePath(unit), null);
+                new StableCollectionWriter(trees, writer, names.runtime())
+                        .scan(new TreePath(unit), null);
                 result.put(path, writer.written());
             }
             return result;

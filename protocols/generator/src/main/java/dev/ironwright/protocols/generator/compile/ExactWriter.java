@@ -8,6 +8,7 @@ import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ParenthesizedTree;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 
@@ -323,8 +325,17 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
 
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree it, @Nullable Void none) {
-        super.visitMethodInvocation(it, null);
         var select = it.getMethodSelect();
+        var narrowing = calls.narrowing(new TreePath(getCurrentPath(), select));
+        if (!narrowing.isEmpty()
+                && select instanceof MemberSelectTree member
+                && !overflow.goesIntoBits(getCurrentPath())) {
+            insert(begin(it), names.exact() + "." + narrowing + "(");
+            super.visitMethodInvocation(it, null);
+            replace(end(member.getExpression()), end(it), ")");
+            return null;
+        }
+        super.visitMethodInvocation(it, null);
         var exact = calls.of(new TreePath(getCurrentPath(), select));
         if (exact.startsWith("reduce(")) {
             edits.add(new Edit(end(select) - "sum".length(), end(it), exact));
@@ -336,7 +347,10 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
 
     @Override
     public @Nullable Void visitMemberReference(MemberReferenceTree it, @Nullable Void none) {
-        var exact = calls.of(getCurrentPath());
+        var narrowing = calls.narrowing(getCurrentPath());
+        var qualifier = new TreePath(getCurrentPath(), it.getQualifierExpression());
+        var narrows = !narrowing.isEmpty() && trees.getElement(qualifier) instanceof TypeElement;
+        var exact = narrows ? names.exact() + "." + narrowing : calls.of(getCurrentPath());
         if (exact.isEmpty() || exact.startsWith("reduce(")) {
             return super.visitMemberReference(it, null);
         }
@@ -344,19 +358,23 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         return null;
     }
 
-    private void insert(int place, String added) {
+    void replace(int from, int to, String replacement) {
+        edits.add(new Edit(from, to, replacement));
+    }
+
+    void insert(int place, String added) {
         edits.add(new Edit(place, place, added));
     }
 
-    private String text(Tree tree) {
+    String text(Tree tree) {
         return text.substring(begin(tree), end(tree));
     }
 
-    private int begin(Tree tree) {
+    int begin(Tree tree) {
         return (int) positions.getStartPosition(unit, tree);
     }
 
-    private int end(Tree tree) {
+    int end(Tree tree) {
         return (int) positions.getEndPosition(unit, tree);
     }
 }

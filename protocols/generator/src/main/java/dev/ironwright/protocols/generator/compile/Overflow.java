@@ -102,7 +102,7 @@ final class Overflow {
         };
     }
 
-    private boolean goesIntoBits(TreePath path) {
+    boolean goesIntoBits(TreePath path) {
         var user = path.getParentPath();
         return switch (user.getLeaf()) {
             case ParenthesizedTree _ ->

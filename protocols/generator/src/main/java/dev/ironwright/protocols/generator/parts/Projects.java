@@ -103,7 +103,7 @@ public final class Projects {
                         imports.file(name, origin(), text)));
         var sources = new LinkedHashMap<>(whole);
         sources.putAll(neededRuntime(code));
-        var exact = ExactText.of(sources, assembly.types().runtime("Exact"));
+        var exact = ExactText.of(sources, assembly.types()::runtime);
         code.replaceAll((name, text) -> {
             var path = layout.path(layout.base() + "." + name);
             // What stands before the code, such as imports, is written anew.

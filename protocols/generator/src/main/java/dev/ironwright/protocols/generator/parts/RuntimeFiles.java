@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.collect.Iterables;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -36,13 +38,24 @@ final class RuntimeFiles {
                     "ConversationSession",
                     "Clock");
 
+    /// The classes that the checker runs too.
+    private static final List<String> SHARED =
+            List.of(
+                    "ValueOrder",
+                    "SortingIterator",
+                    "StableSet",
+                    "StableMap",
+                    "StableHashSet",
+                    "StableHashMap");
+
     /// The source of each file by the name of its class.
     private final Map<String, String> sources = new LinkedHashMap<>();
 
     RuntimeFiles(Layout layout) {
-        for (var name : NAMES) {
+        var names = Iterables.concat(NAMES, SHARED);
+        for (var name : names) {
             var text = read(name);
-            for (var other : NAMES) {
+            for (var other : names) {
                 if (layout.model().type(other).isPresent()) {
                     text = text.replaceAll("\\b" + other + "\\b", "Host" + other);
                 }
@@ -53,7 +66,16 @@ final class RuntimeFiles {
     }
 
     private static String read(String name) {
-        var path = "/dev/ironwright/protocols/generator/runtime/" + name + ".java";
+        if (!SHARED.contains(name)) {
+            return resource("generator/runtime/" + name);
+        }
+        // Generated projects do not depend on JSpecify.
+        return resource("internal/collect/" + name)
+                .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "");
+    }
+
+    private static String resource(String name) {
+        var path = "/dev/ironwright/protocols/" + name + ".java";
         try (var stream = RuntimeFiles.class.getResourceAsStream(path)) {
             if (stream == null) {
                 throw new IllegalStateException("a part of the generator is missing: " + path);

@@ -179,30 +179,42 @@ public final class ByteReader {
     /// Elements in the order of their bytes, each once: a set has one encoding.
     public <T> Set<T> set(int least, Element<? extends T> element)
             throws MalformedMessageException {
-        int count = count(least);
+        int size = int32();
+        int count = checked(size < 0 ? ~size : size, least);
         var values = new LinkedHashSet<T>();
-        var order = new Order();
+        var order = new Order(size >= 0);
         for (int i = 0; i < count; i++) {
             order.begin();
             values.add(element.read(this));
             order.end();
         }
-        return Collections.unmodifiableSet(values);
+        var set = Collections.unmodifiableSet(values);
+        return keepsOrder(size, values) ? set : StableSet.ordered(set);
     }
 
     /// Entries in the order of their keys' bytes, each key once.
     public <K, V> Map<K, V> map(int least, Element<? extends K> key, Element<? extends V> element)
             throws MalformedMessageException {
-        int count = count(least);
+        int size = int32();
+        int count = checked(size < 0 ? ~size : size, least);
         var values = new LinkedHashMap<K, V>();
-        var order = new Order();
+        var order = new Order(size >= 0);
         for (int i = 0; i < count; i++) {
             order.begin();
             K k = key.read(this);
             order.end();
             values.put(k, element.read(this));
         }
-        return Collections.unmodifiableMap(values);
+        var map = Collections.unmodifiableMap(values);
+        return keepsOrder(size, values.keySet()) ? map : StableMap.ordered(map);
+    }
+
+    /// A complemented size marks a collection that was written in an order of its own.
+    private boolean keepsOrder(int size, Set<?> keys) throws MalformedMessageException {
+        if (size < 0 && (keys.size() != ~size || ValueOrder.isSorted(keys))) {
+            throw malformed("an ordered collection has duplicates or is in the default order:");
+        }
+        return size < 0;
     }
 
     /// Sees to it that each of some values has greater bytes than the one before.
@@ -211,6 +223,11 @@ public final class ByteReader {
         private int to;
         private int next;
         private boolean first = true;
+        private final boolean required;
+
+        Order(boolean required) {
+            this.required = required;
+        }
 
         void begin() {
             next = bytes.position();
@@ -219,7 +236,7 @@ public final class ByteReader {
         void end() throws MalformedMessageException {
             int now = bytes.position();
             var all = bytes.array();
-            if (!first && Arrays.compareUnsigned(all, from, to, all, next, now) >= 0) {
+            if (required && !first && Arrays.compareUnsigned(all, from, to, all, next, now) >= 0) {
                 throw malformed("elements out of order, or one twice:");
             }
             first = false;
@@ -246,7 +263,10 @@ public final class ByteReader {
 
     /// A number of elements that may well follow.
     private int count(int least) throws MalformedMessageException {
-        int count = int32();
+        return checked(int32(), least);
+    }
+
+    private int checked(int count, int least) throws MalformedMessageException {
         if (count < 0 || (long) count * least > bytes.remaining()) {
             throw malformed(
                     "a count that cannot be true: count=%d bytes left=%d"

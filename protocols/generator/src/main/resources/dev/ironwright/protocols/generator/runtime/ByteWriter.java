@@ -104,24 +104,42 @@ public final class ByteWriter {
         values.forEach(value -> element.write(this, value));
     }
 
-    /// In the order of the elements' bytes, so that a set has one encoding.
+    /// In the order of the elements' bytes, so that a set has one encoding. A set with an
+    /// order of its own keeps it, and is marked by the complement of its size.
     public <T> void set(Collection<T> values, Element<? super T> element) {
+        if (keepsOrder(values)) {
+            int32(~values.size());
+            values.forEach(value -> element.write(this, value));
+            return;
+        }
         int32(values.size());
-        values.stream()
+        StableSet.unordered(values).stream()
                 .map(value -> encoded(value, element))
                 .sorted(Arrays::compareUnsigned)
                 .forEach(this::raw);
     }
 
-    /// In the order of the keys' bytes.
+    /// In the order of the keys' bytes, with the same exception as for sets.
     public <K, V> void map(Map<K, V> values, Element<? super K> key, Element<? super V> element) {
+        if (keepsOrder(values.keySet())) {
+            int32(~values.size());
+            values.forEach((k, v) -> {
+                key.write(this, k);
+                element.write(this, v);
+            });
+            return;
+        }
         var sorted = new TreeMap<byte[], V>(Arrays::compareUnsigned);
-        values.forEach((k, v) -> sorted.put(encoded(k, key), v));
+        StableMap.unordered(values).forEach((k, v) -> sorted.put(encoded(k, key), v));
         int32(values.size());
         sorted.forEach((k, v) -> {
             raw(k);
             element.write(this, v);
         });
+    }
+
+    private static boolean keepsOrder(Collection<?> values) {
+        return values.size() > 1 && ValueOrder.hasOwnOrder(values) && !ValueOrder.isSorted(values);
     }
 
     private static <T> byte[] encoded(T value, Element<? super T> element) {

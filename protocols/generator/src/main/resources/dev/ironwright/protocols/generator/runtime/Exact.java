@@ -1,3 +1,5 @@
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collector;
@@ -43,6 +45,31 @@ public final class Exact {
 
     public static char toChar(long value) {
         return (char) within(value, Character.MIN_VALUE, Character.MAX_VALUE, "char");
+    }
+
+    /// As `Number.longValue`.
+    public static long longValue(Number value) {
+        return switch (value) {
+            case BigInteger big -> big.longValueExact();
+            case BigDecimal big -> big.toBigInteger().longValueExact();
+            case Double _, Float _ -> toLong(value.doubleValue());
+            default -> value.longValue();
+        };
+    }
+
+    /// As `Number.intValue`.
+    public static int intValue(Number value) {
+        return Math.toIntExact(longValue(value));
+    }
+
+    /// As `Number.shortValue`.
+    public static short shortValue(Number value) {
+        return toShort(intValue(value));
+    }
+
+    /// As `Number.byteValue`.
+    public static byte byteValue(Number value) {
+        return toByte(intValue(value));
     }
 
     /// As `Collectors.summingInt`.

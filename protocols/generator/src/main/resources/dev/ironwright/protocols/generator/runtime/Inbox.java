@@ -50,6 +50,6 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
                 sources.add(packet.source());
             }
         }
-        return Set.copyOf(sources);
+        return StableSet.copyOf(sources);
     }
 }

@@ -1,4 +1,5 @@
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class Received<M extends Message> {
         return last;
     }
 
-    /// The packets with such a message.
+    /// The packets with such a message, ordered by source as in the model.
     public <T extends M> Inbox<T> inbox(Class<T> type) {
         var packets = new ArrayList<Packet<T>>();
         for (var packet : ofType.computeIfAbsent(type, this::find)) {
@@ -94,6 +95,9 @@ public final class Received<M extends Message> {
     }
 
     private List<Packet<M>> find(Class<?> type) {
-        return last.packets().stream().filter(each -> type.isInstance(each.message())).toList();
+        return last.packets().stream()
+                .filter(each -> type.isInstance(each.message()))
+                .sorted(Comparator.comparing(Packet::source))
+                .toList();
     }
 }

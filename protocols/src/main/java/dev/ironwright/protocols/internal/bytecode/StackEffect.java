@@ -1,4 +1,4 @@
-package dev.ironwright.protocols.loader;
+package dev.ironwright.protocols.internal.bytecode;
 
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -30,11 +30,11 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
 /// How many words an instruction takes from the stack and then puts there.
-record StackEffect(int taken, int given) {
+public record StackEffect(int taken, int given) {
 
     private static final StackEffect NONE = new StackEffect(0, 0);
 
-    static StackEffect of(CodeElement element) {
+    public static StackEffect of(CodeElement element) {
         return element instanceof Instruction instruction ? of(instruction) : NONE;
     }
 

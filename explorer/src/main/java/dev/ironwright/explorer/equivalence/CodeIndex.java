@@ -1,0 +1,228 @@
+package dev.ironwright.explorer.equivalence;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+
+import dev.ironwright.protocols.Picture;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The bytecode that a model can reach, indexed by the fields and methods that it uses.
+///
+/// Methods are matched by name and descriptor, which includes every override.
+final class CodeIndex {
+
+    private static final Pattern LIBRARY =
+            Pattern.compile(
+                    "\\[.*|(javax?|javafx|jdk|sun|com.google|org.(pcollections|junit|jspecify))[./].*");
+    private static final Pattern COLLECTION =
+            Pattern.compile(".*(Set|Map|Collection|Iterable|Multiset|Multimap|Table)");
+
+    /// The code of a method.
+    record Body(MethodModel method, List<CodeElement> code) {
+        boolean isStatic() {
+            return method.flags().has(AccessFlag.STATIC);
+        }
+
+        String signature() {
+            return method.methodName().stringValue() + method.methodType().stringValue();
+        }
+    }
+
+    /// An instruction of a method.
+    record Site(Body body, int index) {
+        CodeElement element() {
+            return body.code.get(index);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Site site
+                    && index == site.index
+                    && body.method.equals(site.body.method);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * body.method.hashCode() + index;
+        }
+    }
+
+    private final Map<String, ClassModel> classes = new HashMap<>();
+    private final ListMultimap<String, Body> methods = ArrayListMultimap.create();
+    private final ListMultimap<String, Site> calls = ArrayListMultimap.create();
+    private final ListMultimap<String, Site> reads = ArrayListMultimap.create();
+    private final List<Site> extractions = new ArrayList<>();
+
+    CodeIndex(Class<?> protocol, Set<Class<?>> roots) {
+        var home = protocol.getPackageName().replace('.', '/') + "/";
+        var pending = new ArrayDeque<String>();
+        roots.forEach(root -> pending.add(internalName(root)));
+        var seen = new HashSet<>(pending);
+        while (!pending.isEmpty()) {
+            var type = parse(protocol, pending.remove());
+            if (type == null) {
+                continue;
+            }
+            add(type);
+            for (var entry : type.constantPool()) {
+                if (entry instanceof ClassEntry used
+                        && isModelCode(used.asInternalName(), home)
+                        && seen.add(used.asInternalName())) {
+                    pending.add(used.asInternalName());
+                }
+            }
+        }
+    }
+
+    static String internalName(Class<?> type) {
+        return type.getName().replace('.', '/');
+    }
+
+    static String internalName(ClassDesc type) {
+        var descriptor = type.descriptorString();
+        return descriptor.substring(1, descriptor.length() - 1);
+    }
+
+    static boolean isLibrary(String className) {
+        return LIBRARY.matcher(className).matches();
+    }
+
+    static boolean isCollection(ClassDesc type) {
+        return type.isClassOrInterface()
+                && isLibrary(internalName(type))
+                && COLLECTION.matcher(type.displayName()).matches();
+    }
+
+    /// Returns the method behind a lambda or method reference, and null for other call sites.
+    static @Nullable DirectMethodHandleDesc target(InvokeDynamicInstruction call) {
+        return call.bootstrapMethod().owner().displayName().equals("LambdaMetafactory")
+                ? (DirectMethodHandleDesc) call.bootstrapArgs().get(1)
+                : null;
+    }
+
+    /// Returns the type of a lambda or method reference, without the captured values.
+    static MethodTypeDesc functionType(InvokeDynamicInstruction call) {
+        return (MethodTypeDesc) call.bootstrapArgs().get(2);
+    }
+
+    private static boolean isModelCode(String name, String home) {
+        return name.startsWith(home)
+                || name.startsWith("dev/ironwright/samples/")
+                || !name.startsWith("dev/ironwright/") && !isLibrary(name);
+    }
+
+    private static @Nullable ClassModel parse(Class<?> protocol, String name) {
+        try (var bytes = protocol.getClassLoader().getResourceAsStream(name + ".class")) {
+            return bytes == null ? null : ClassFile.of().parse(bytes.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void add(ClassModel type) {
+        classes.put(type.thisClass().asInternalName(), type);
+        if (type.interfaces().stream()
+                .anyMatch(it -> it.asInternalName().equals(internalName(Picture.class)))) {
+            return;
+        }
+        for (var method : type.methods()) {
+            if (!method.methodName().equalsString("toString")) {
+                method.code().ifPresent(code -> add(new Body(method, code.elementList())));
+            }
+        }
+    }
+
+    private void add(Body body) {
+        methods.put(body.signature(), body);
+        for (int i = 0; i < body.code.size(); i++) {
+            var site = new Site(body, i);
+            switch (site.element()) {
+                case FieldInstruction it
+                        when it.opcode() == Opcode.GETFIELD || it.opcode() == Opcode.GETSTATIC ->
+                        reads.put(it.name().stringValue() + it.type().stringValue(), site);
+                case InvokeInstruction it ->
+                        calls.put(it.name().stringValue() + it.type().stringValue(), site);
+                case TypeCheckInstruction it
+                        when it.opcode() == Opcode.CHECKCAST
+                                && isCollection(it.type().asSymbol()) ->
+                        extractions.add(site);
+                case InvokeDynamicInstruction it -> {
+                    var target = target(it);
+                    if (target != null) {
+                        calls.put(target.methodName() + target.lookupDescriptor(), site);
+                        extractions.add(site);
+                    }
+                }
+                default -> {}
+            }
+        }
+    }
+
+    boolean contains(String className) {
+        return classes.containsKey(className);
+    }
+
+    boolean isInterface(String className) {
+        var type = classes.get(className);
+        return type != null && type.flags().has(AccessFlag.INTERFACE);
+    }
+
+    /// Returns the methods that a call can run; none if the owner is a library class.
+    List<Body> methods(String owner, String signature) {
+        if (!contains(owner)) {
+            return List.of();
+        }
+        var all = methods.get(signature);
+        return signature.startsWith("<init>") || signature.startsWith("lambda$")
+                ? all.stream()
+                        .filter(body ->
+                                body.method
+                                        .parent()
+                                        .orElseThrow()
+                                        .thisClass()
+                                        .asInternalName()
+                                        .equals(owner))
+                        .toList()
+                : all;
+    }
+
+    /// Returns the calls of a method and the references to it.
+    List<Site> callers(Body body) {
+        return calls.get(body.signature());
+    }
+
+    List<Site> reads(String name, String descriptor) {
+        return reads.get(name + descriptor);
+    }
+
+    /// Returns the casts and functions that can receive a collection from generic code.
+    List<Site> extractions() {
+        return extractions;
+    }
+}

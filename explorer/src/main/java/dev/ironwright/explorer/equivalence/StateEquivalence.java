@@ -1,0 +1,216 @@
+package dev.ironwright.explorer.equivalence;
+
+import com.google.common.base.Equivalence;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Ordering;
+import com.google.common.collect.Table;
+
+import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.protocols.internal.collect.ValueOrder;
+import dev.ironwright.protocols.model.Model;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Two values are equivalent if they are equal and the model's code cannot tell them apart.
+///
+/// Equal values can still differ in an [Aspect]. The code is analyzed only when the search meets
+/// such a pair. Thread-safe.
+@SuppressWarnings("ReferenceEquality")
+public final class StateEquivalence extends Equivalence<Object> {
+
+    private static final ClassValue<Map<Set<Class<?>>, StateEquivalence>> CACHE =
+            new ClassValue<>() {
+                @Override
+                protected Map<Set<Class<?>>, StateEquivalence> computeValue(Class<?> type) {
+                    return new ConcurrentHashMap<>();
+                }
+            };
+
+    /// Distinguishes values in every aspect but identity, whether or not a model observes it.
+    public static final StateEquivalence STRICT = new StateEquivalence(Object.class, Set.of());
+
+    private final Class<?> protocol;
+    private final Supplier<CodeIndex> code;
+    private final Map<Query, Boolean> observed = new ConcurrentHashMap<>();
+    private final Map<Class<?>, List<Field>> constants = new ConcurrentHashMap<>();
+    private volatile boolean hasDistinguished;
+
+    /// @param field null for a collection that is an element of another container
+    private record Query(@Nullable Field field, Aspect aspect) {}
+
+    private StateEquivalence(Class<?> protocol, Set<Class<?>> roots) {
+        this.protocol = protocol;
+        code = Suppliers.memoize(() -> new CodeIndex(protocol, roots));
+    }
+
+    /// Returns the equivalence for the states and messages of a model.
+    public static StateEquivalence of(Model model) {
+        var roots = new HashSet<Class<?>>();
+        roots.add(model.type());
+        model.actions().forEach(action -> roots.add(action.record()));
+        model.claims().forEach(claim -> roots.add(claim.record()));
+        model.limits().forEach(limit -> roots.add(limit.record()));
+        return CACHE.get(model.type())
+                .computeIfAbsent(roots, _ -> new StateEquivalence(model.type(), roots));
+    }
+
+    @Override
+    protected int doHash(Object value) {
+        return value.hashCode();
+    }
+
+    @Override
+    protected boolean doEquivalent(Object a, Object b) {
+        if (!a.equals(b)) {
+            return false;
+        }
+        if (same(a, b, null)) {
+            return true;
+        }
+        hasDistinguished = true;
+        return false;
+    }
+
+    /// Returns true once two equal values were found not to be equivalent.
+    public boolean hasDistinguished() {
+        return hasDistinguished;
+    }
+
+    /// Compares two equal values that are held by the given field.
+    private boolean same(@Nullable Object a, @Nullable Object b, @Nullable Field field) {
+        if (a == b || a == null || b == null) {
+            return a == b;
+        }
+        if (a instanceof Record) {
+            return sameFields(a, b);
+        }
+        if (a instanceof Number || a instanceof String) {
+            return true;
+        }
+        if (a instanceof Optional<?> x && b instanceof Optional<?> y) {
+            return same(x.orElse(null), y.orElse(null), null);
+        }
+        if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
+            return same(x.getKey(), y.getKey(), null) && same(x.getValue(), y.getValue(), null);
+        }
+        var first = elements(a);
+        var second = elements(b);
+        if (first == null || second == null) {
+            return CodeIndex.isLibrary(a.getClass().getName()) || sameFields(a, b);
+        }
+        if (comparator(a) != comparator(b) && isObserved(field, Aspect.COMPARATOR)) {
+            return false;
+        }
+        if (a instanceof List<?> || Iterables.elementsEqual(first, second)) {
+            var others = second.iterator();
+            for (var element : first) {
+                if (!same(element, others.next(), null)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+        if ((hasOwnOrder(a, first) || hasOwnOrder(b, second)) && isObserved(field, Aspect.ORDER)) {
+            return false;
+        }
+        var counterparts = new HashMap<Object, Object>();
+        second.forEach(element -> counterparts.put(element, element));
+        return first.stream().allMatch(element -> same(element, counterparts.get(element), null));
+    }
+
+    private boolean sameFields(Object a, Object b) {
+        if (a.getClass() != b.getClass()) {
+            return false;
+        }
+        for (var constant : constants.computeIfAbsent(a.getClass(), this::constantsOf)) {
+            var value = ValueOrder.read(constant, null);
+            if ((value == a || value == b) && isObserved(constant, Aspect.IDENTITY)) {
+                return false;
+            }
+        }
+        for (var field : ValueOrder.fields(a.getClass())) {
+            var x = ValueOrder.read(field, a);
+            var y = ValueOrder.read(field, b);
+            if (Objects.deepEquals(x, y)
+                    ? !same(x, y, field)
+                    : Modifier.isFinal(field.getModifiers()) && isObserved(field, Aspect.VALUE)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns the constants of a type that it, its interfaces or the protocol declare.
+    private List<Field> constantsOf(Class<?> type) {
+        return Stream.concat(Stream.of(type, protocol), Arrays.stream(type.getInterfaces()))
+                .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
+                .filter(field ->
+                        Modifier.isStatic(field.getModifiers())
+                                && field.getType().isAssignableFrom(type)
+                                && field.trySetAccessible())
+                .toList();
+    }
+
+    private boolean isObserved(@Nullable Field field, Aspect aspect) {
+        if (this == STRICT) {
+            return aspect != Aspect.IDENTITY;
+        }
+        return observed.computeIfAbsent(
+                new Query(field, aspect),
+                _ -> new ValueFlow(code.get(), aspect, field).isObserved());
+    }
+
+    private static @Nullable Collection<?> elements(Object value) {
+        return switch (value) {
+            case Collection<?> collection -> collection;
+            case Map<?, ?> map -> map.entrySet();
+            case Multimap<?, ?> map -> map.entries();
+            case Table<?, ?, ?> table -> table.cellSet();
+            default -> null;
+        };
+    }
+
+    /// The order of a JDK hash collection from outside the model is arbitrary, and is ignored.
+    private static boolean hasOwnOrder(Object value, Collection<?> elements) {
+        return !value.getClass().getName().startsWith("java.")
+                        && !(value instanceof StableSet<?> || value instanceof StableMap<?, ?>)
+                || ValueOrder.hasOwnOrder(elements);
+    }
+
+    /// Returns the class of the comparator, or null for natural order. Lambdas have no equality,
+    /// so comparing instances would make the state space infinite.
+    private static @Nullable Class<?> comparator(Object value) {
+        Object comparator =
+                switch (value) {
+                    case SortedSet<?> set -> set.comparator();
+                    case SortedMap<?, ?> map -> map.comparator();
+                    default -> null;
+                };
+        return comparator == null
+                        || comparator == Ordering.natural()
+                        || comparator == Comparator.naturalOrder()
+                ? null
+                : comparator.getClass();
+    }
+}
