@@ -3,6 +3,7 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Arrival;
@@ -170,7 +171,8 @@ final class RefinementTable {
     }
 
     private Map<Object, Action<?>> successors(Object at, int[] state) {
-        var known = successors.get(at);
+        var key = StateEquivalence.STRICT.wrap(at);
+        var known = successors.get(key);
         if (known != null) {
             return known;
         }
@@ -180,7 +182,7 @@ final class RefinementTable {
                 found.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
         }
-        successors.put(at, found);
+        successors.put(key, found);
         return found;
     }
 
