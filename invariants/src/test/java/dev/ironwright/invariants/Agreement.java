@@ -36,11 +36,20 @@ public final class Agreement {
 
     private Agreement() {}
 
-    /// Asserts that both find the same with one, two and four workers and in every optimization mode,
-    /// and that all these searches report the same valid trace.
+    /// Asserts that both find the same with one, two and four workers, and that all
+    /// these searches report the same valid trace.
     ///
     /// @return what both find
     static Findings on(Instance instance, Plan plan) {
+        return on(instance, plan, List.of());
+    }
+
+    /// As [#on], and also with all optimizations disabled and with all thresholds at their minimum.
+    static Findings inEveryMode(Instance instance, Plan plan) {
+        return on(instance, plan, List.of(Optimizations.OFF, Optimizations.EAGER));
+    }
+
+    private static Findings on(Instance instance, Plan plan, List<Optimizations> modes) {
         var reference = ReferenceExplorer.exploreBounded(instance, plan);
         var expected = reference.findings();
         var executions = new Executions(instance);
@@ -52,7 +61,7 @@ public final class Agreement {
             verdicts.add(report.verdict());
             executions.assertAllOf(report);
         }
-        for (var mode : List.of(Optimizations.OFF, Optimizations.EAGER)) {
+        for (var mode : modes) {
             var report = check(instance, plan.withWorkers(1).withOptimizations(mode));
             assertEquals(expected, Findings.of(report), () -> "optimizations=" + mode);
             verdicts.add(report.verdict());

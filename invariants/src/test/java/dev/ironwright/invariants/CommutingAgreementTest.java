@@ -40,6 +40,15 @@ class CommutingAgreementTest {
                 LongStream.range(0, SEEDS), network, CommutingAgreementTest::assertAgreement);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void disablingSleepSetsChangesNothing(Network network) {
+        Agreement.ofEach(
+                LongStream.range(0, SEEDS),
+                network,
+                (it, seed) -> Agreement.inEveryMode(instance(seed, it), plan(seed)));
+    }
+
     @Tag("long")
     @ParameterizedTest
     @EnumSource

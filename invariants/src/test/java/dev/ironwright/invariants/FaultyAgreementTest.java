@@ -18,7 +18,12 @@ class FaultyAgreementTest {
     @ParameterizedTest
     @EnumSource
     void bothExplorersAgree(Network network) {
-        Agreement.ofEach(LongStream.range(0, SEEDS), network, FaultyAgreementTest::assertAgreement);
+        Agreement.ofEach(
+                LongStream.range(0, SEEDS),
+                network,
+                (it, seed) ->
+                        Agreement.inEveryMode(
+                                FaultyProtocols.instance(seed, it), FaultyProtocols.plan(seed)));
     }
 
     @Tag("long")

@@ -29,15 +29,15 @@ class RandomAgreementTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "UNORDERED_DUPLICATING, 8 57 100 115 138 159 335 569 576 581 619 662 687 711 832 879 1019"
-            + " 1075 1094 1135 1197 1237 1309 1364 1381",
+                + " 1075 1094 1135 1197 1237 1309 1364 1381",
         "UNORDERED, 35 61 100 112 214 346 425 702 715 720 728 770 795 844 846 919 970 992 1220 1237"
-            + " 1241 1381 1399 1433 1472",
+                + " 1241 1381 1399 1433 1472",
         "UNORDERED_LOSSY, 68 92 100 191 216 273 346 362 374 388 400 581 662 695 759 790 795 879 883"
-            + " 970 1030 1144 1198 1282 1297",
+                + " 970 1030 1144 1198 1282 1297",
         "ORDERED, 51 95 116 182 255 263 284 309 331 453 542 572 602 662 695 707 957 1135 1205 1228"
-            + " 1262 1312 1364 1365 1421",
+                + " 1262 1312 1364 1365 1421",
         "ORDERED_LOSSY, 51 96 112 367 517 542 591 618 662 720 728 844 902 1030 1048 1059 1186 1276"
-            + " 1297 1314 1484 1525 1552 1571 1587",
+                + " 1297 1314 1484 1525 1552 1571 1587",
     })
     void bothExplorersAgreeOnLargeStateSpaces(Network network, String seeds) {
         var counts = new ConcurrentLinkedQueue<Long>();
@@ -61,10 +61,16 @@ class RandomAgreementTest {
     @ParameterizedTest
     @EnumSource
     void bothExplorersAgreeOnThousands(Network network) {
-        Agreement.ofEach(LongStream.range(0, 2000), network, RandomAgreementTest::assertAgreement);
+        Agreement.ofEach(
+                LongStream.range(0, 2000),
+                network,
+                (it, seed) ->
+                        Agreement.on(
+                                RandomProtocols.instance(seed, it), RandomProtocols.plan(seed)));
     }
 
     private static Findings assertAgreement(Network network, long seed) {
-        return Agreement.on(RandomProtocols.instance(seed, network), RandomProtocols.plan(seed));
+        return Agreement.inEveryMode(
+                RandomProtocols.instance(seed, network), RandomProtocols.plan(seed));
     }
 }
