@@ -27,6 +27,13 @@ public final class CheckpointException extends RuntimeException {
         return new CheckpointException(true, why);
     }
 
+    /// Returns the error for a checkpoint that does not match the current model.
+    public static CheckpointException modelChanged(String difference) {
+        return ofChange(
+                "the model has changed since the checkpoint: %s. Undo the change, or start a new check in another folder."
+                        .formatted(difference));
+    }
+
     /// True when what is to be searched is not what the checkpoint is of.
     public boolean isOfChange() {
         return changed;

@@ -113,15 +113,34 @@ class ResumeTest {
         }
     }
 
-    /// It was written by a version whose IronRSL had other classes.
-    @Test
-    void aBuiltInProtocolThatHasChangedIsCheckedAnew() throws IOException {
+    private Path copyOf(String checkpoint) throws IOException {
         var copy = Files.createDirectory(folder.resolve("copy"));
         for (var name : List.of("manifest", "journal", "states", "lock")) {
-            try (var file = ResumeTest.class.getResourceAsStream("saved-iron-rsl/" + name)) {
+            try (var file = ResumeTest.class.getResourceAsStream(checkpoint + "/" + name)) {
                 Files.copy(requireNonNull(file), copy.resolve(name));
             }
         }
+        return copy;
+    }
+
+    @Test
+    void aCheckpointWithoutADigestIsRecheckedOnce() throws IOException {
+        var copy = copyOf("saved-leader-vote").toString();
+        for (boolean first : List.of(true, false)) {
+            var run =
+                    Run.of("resume", copy, "--max-states=9999", "--max-depth=99", "--format=json");
+            assertEquals(0, run.exit(), run::err);
+            assertEquals(first, run.err().contains("Rechecking"), run::err);
+            assertFalse(run.err().contains("starts again"), run::err);
+            assertEquals(673, run.json().get("distinctStates").getAsInt());
+            assertEquals(3720, run.json().get("generatedStates").getAsInt());
+        }
+    }
+
+    /// It was written by a version whose IronRSL had other classes.
+    @Test
+    void aBuiltInProtocolThatHasChangedIsCheckedAnew() throws IOException {
+        var copy = copyOf("saved-iron-rsl");
         var run = Run.of("resume", copy.toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);
         assertTrue(run.err().replaceAll("\\s+", " ").contains("starts again"), run::err);

@@ -71,6 +71,52 @@ class KeepingTest {
         assertTrue(window.form().problem().get().startsWith("keep in:"));
     }
 
+    @Test
+    void aMovedProjectResumesUnlessAnEditInvalidatesItsStates(@TempDir Path folder)
+            throws IOException {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+
+                public class Ring implements Protocol<Ring.Bounds> {
+                    record Bounds() { int forbidden() { return 99; } }
+                    record Host(int n) {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Host.class, 1, at -> Outcome.to(new Host(0)));
+                    }
+                    record Next() implements HostAction<Host> {
+                        public Outcome<Host> step(Host self, Local at) {
+                            return to(new Host((self.n + 1) % 5));
+                        }
+                    }
+                    record Allowed(At<Host> host, Bounds bounds) implements Invariant {
+                        public boolean holds() { return host.state().n != bounds.forbidden(); }
+                    }
+                }
+                """;
+        var project = Files.createDirectory(folder.resolve("project"));
+        assertInstanceOf(RunState.Finished.class, run(project, source));
+        var moved = Files.move(project, folder.resolve("moved"));
+        assertInstanceOf(RunState.Finished.class, run(moved, source));
+        var edited =
+                assertInstanceOf(RunState.Crashed.class, run(moved, source.replace("99", "2")));
+        assertTrue(edited.toString().contains("claim Allowed is violated"), edited::toString);
+    }
+
+    private RunState run(Path project, String source) throws IOException {
+        var opened =
+                new WorkbenchViewModel(
+                        Services.real(), Settings.inMemory(), Hands.atOnce(), notices);
+        opened.open(Files.writeString(project.resolve("Ring.java"), source).toString());
+        opened.form()
+                .options()
+                .searching()
+                .folderProperty()
+                .set(project.resolve("kept").toString());
+        opened.start();
+        return opened.run().stateProperty().get();
+    }
+
     private void keepIn(Path folder) {
         window.open("two-phase-commit");
         window.form().options().searching().folderProperty().set(folder.toString());

@@ -73,15 +73,8 @@ public final class Subject {
             }
         }
         if (!differences.isEmpty()) {
-            throw changed(String.join("; ", differences));
+            throw CheckpointException.modelChanged(String.join("; ", differences));
         }
         return !saved.containsKey(CODE) || !Objects.equals(saved.get(CODE), now.get(CODE));
-    }
-
-    /// Returns the error for a checkpoint that does not match the current model.
-    public static CheckpointException changed(String difference) {
-        return CheckpointException.ofChange(
-                "the model has changed since the checkpoint: %s. Undo the change, or start a new check in another folder."
-                        .formatted(difference));
     }
 }

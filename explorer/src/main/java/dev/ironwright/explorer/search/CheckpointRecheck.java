@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.search;
 
+import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.Manifest;
-import dev.ironwright.explorer.checkpoint.Subject;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
@@ -72,7 +72,7 @@ final class CheckpointRecheck implements StateSink {
         var workers = tasks.stream().map(task -> pool.await(task, tick)).toList();
         findings.failure()
                 .ifPresent(failure -> {
-                    throw Subject.changed(failure.mistake().what());
+                    throw CheckpointException.modelChanged(failure.mistake().what());
                 });
         if (!chunks.exhausted()) {
             throw new CutException();
@@ -189,7 +189,7 @@ final class CheckpointRecheck implements StateSink {
 
     private static void require(boolean condition, String difference) {
         if (!condition) {
-            throw Subject.changed(difference);
+            throw CheckpointException.modelChanged(difference);
         }
     }
 

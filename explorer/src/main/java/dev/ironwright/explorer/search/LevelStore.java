@@ -152,7 +152,7 @@ final class LevelStore implements AutoCloseable {
     private void save(CheckpointFolder folder, int level, FinishedLevel summary) {
         long expected = level <= recheckDepth ? files.alternate().count(level) : summary.found();
         if (summary.found() != expected) {
-            throw Subject.changed(
+            throw CheckpointException.modelChanged(
                     "level %d has %d states, but its saved files have %d"
                             .formatted(level, summary.found(), expected));
         }

@@ -3,7 +3,6 @@ package dev.ironwright.explorer.tables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.checkpoint.Subject;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.tables.Journal.Entry;
 import dev.ironwright.protocols.model.Labels;
@@ -38,7 +37,7 @@ final class JournalReplay {
             ask(entry);
             var found = tables.journal().drain();
             if (!found.equals(expected)) {
-                throw Subject.changed(difference(entry, found));
+                throw CheckpointException.modelChanged(difference(entry, found));
             }
             at += entry.length();
         }
@@ -71,9 +70,9 @@ final class JournalReplay {
                 case LIKENESS -> tables.journal().askLikeness();
             }
         } catch (MistakeException e) {
-            throw Subject.changed(e.mistake().what());
+            throw CheckpointException.modelChanged(e.mistake().what());
         } catch (IndexOutOfBoundsException | NoSuchElementException _) {
-            throw Subject.changed("a saved step is no longer possible");
+            throw CheckpointException.modelChanged("a saved step is no longer possible");
         }
     }
 
