@@ -130,6 +130,7 @@ public final class Mentions {
         return switch (component) {
             case Component.Packets(var message) -> Optional.of(message);
             case Component.AllPackets(var message) -> Optional.of(message);
+            case Component.AllCopies(var message) -> Optional.of(message);
             case Component.Inboxes(var message) -> Optional.of(message);
             case Component.OfState _, Component.TheBounds _, Component.Values _ -> Optional.empty();
         };

@@ -176,6 +176,7 @@ final class Executions {
             case Component.Inboxes _,
                     Component.AllHosts _,
                     Component.AllPackets _,
+                    Component.AllCopies _,
                     Component.Abstraction _,
                     Component.Changes _,
                     Component.SharedVariables _,

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 /// All packets of type `M` in the network at once, for a [Claim] that counts them, as for a quorum.
 ///
+/// Equal packets are listed once; [PacketCopies] lists every copy.
+///
 /// @param all each once, in a fixed order: by source, then by destination
 public record Packets<M extends Message>(List<Packet<M>> all) implements Iterable<Packet<M>> {
 

@@ -43,6 +43,7 @@ final class ClaimReads {
             case Component.AllHosts(var state) -> role(state);
             case Component.Packets(var message) -> each.add(message);
             case Component.AllPackets(var message) -> together.add(message);
+            case Component.AllCopies(var message) -> together.add(message);
             case Component.Inboxes(var message) -> together.add(message);
             case Component.Abstraction(var _, var refinement) -> wholly(refinement);
             case Component.Changes(var state) -> changes(state);

@@ -13,11 +13,13 @@ import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -45,6 +47,7 @@ public final class Channel {
     private final RowMap disturbed = new RowMap();
     private final Predicate<Message> received;
     private final Set<Class<?>> kinds = new HashSet<>();
+    private final Set<Class<?>> repeatedKinds = ConcurrentHashMap.newKeySet();
     private final Runnable newKind;
     private volatile int[] matters = new int[16];
     private volatile int[] lengths = new int[16];
@@ -242,10 +245,29 @@ public final class Channel {
         words[id] = wordOf(content);
         lengths[id] = content.length();
         contents.add(content);
+        if (network.consumes() && content.length() > 1) {
+            recordCopies(content);
+        }
         ids.put(content, id);
         int decides = whatMatters(content, id);
         matters[id] = decides;
         return id;
+    }
+
+    private void recordCopies(ImmutableIntArray content) {
+        var seen = new BitSet();
+        for (int i = 0; i < content.length(); i++) {
+            int message = content.get(i);
+            if (seen.get(message)) {
+                repeatedKinds.add(packet(message).message().getClass());
+            }
+            seen.set(message);
+        }
+    }
+
+    /// True if some content so far has equal packets with a message of this type.
+    public boolean hadCopies(Class<?> type) {
+        return repeatedKinds.stream().anyMatch(type::isAssignableFrom);
     }
 
     private int whatMatters(ImmutableIntArray content, int id) {

@@ -5,8 +5,10 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.Component;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,9 +78,15 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
                     new Coverage.ClaimCoverage(
                             claims.get(claim).name(),
                             tuples.get(claim),
-                            whole ? premises.get(claim) : Map.of()));
+                            whole ? premises.get(claim) : Map.of(),
+                            claims.get(claim).components().stream().anyMatch(this::hidesCopies)));
         }
         return coverage;
+    }
+
+    private boolean hidesCopies(Component component) {
+        return component instanceof Component.AllPackets(var message)
+                && Arrays.stream(tables.channels()).anyMatch(it -> it.hadCopies(message));
     }
 
     /// How many tuples each claim was asked about. Those that were asked before a search was brought

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 
 import java.util.Comparator;
@@ -27,6 +28,7 @@ record InOrder(Network network) {
         return switch (renamed) {
             case Inbox inbox -> new Inbox(inbox.host(), packets(inbox.packets()));
             case Packets packets -> new Packets(packets(packets.all()));
+            case PacketCopies copies -> new PacketCopies(packets(copies.all()));
             case Hosts hosts -> new Hosts(hosts(hosts.all()));
             default -> renamed;
         };

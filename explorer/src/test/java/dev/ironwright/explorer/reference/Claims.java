@@ -15,6 +15,7 @@ import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
@@ -244,6 +245,12 @@ public final class Claims {
             case Component.Hosts(var role) -> hosts(role, after);
             case Component.Packets(var message) -> packets(message, after);
             case Component.AllHosts(var role) -> List.of(new Hosts(hosts(role, after)));
+            case Component.AllCopies(var message) ->
+                    List.of(
+                            new PacketCopies(
+                                    after.wire().packets().stream()
+                                            .filter(it -> message.isInstance(it.message()))
+                                            .toList()));
             case Component.AllPackets(var message) -> List.of(new Packets(packets(message, after)));
             case Component.Abstraction(var _, var refinement) ->
                     List.of(refinement(refinement, after).abstraction());

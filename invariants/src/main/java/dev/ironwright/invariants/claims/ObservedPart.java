@@ -203,8 +203,10 @@ public sealed interface ObservedPart
         }
     }
 
-    /// All packets of some type, each once, as the candidates for a witness.
-    record AllPackets(Tables tables, InboxReader reader) implements ObservedPart {
+    /// All packets of some type, for a claim about all of them or for a witness.
+    ///
+    /// @param copies false to list equal packets once
+    record AllPackets(Tables tables, InboxReader reader, boolean copies) implements ObservedPart {
 
         @Override
         public int view(int[] before, int[] state) {
@@ -218,11 +220,14 @@ public sealed interface ObservedPart
 
         @Override
         public List<?> values(int view) {
-            return reader.packets(view).stream()
-                    .map(StateEquivalence.STRICT::wrap)
-                    .distinct()
-                    .map(Equivalence.Wrapper::get)
-                    .toList();
+            var all = reader.packets(view);
+            return copies
+                    ? all
+                    : all.stream()
+                            .map(StateEquivalence.STRICT::wrap)
+                            .distinct()
+                            .map(Equivalence.Wrapper::get)
+                            .toList();
         }
 
         @Override

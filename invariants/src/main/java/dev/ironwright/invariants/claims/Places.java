@@ -4,6 +4,7 @@ import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
@@ -119,8 +120,10 @@ public final class Places {
                             .toList();
             case Component.AllHosts(var state) ->
                     List.of(new WholePlace(allHosts(state), Places::asHosts));
+            case Component.AllCopies(var message) ->
+                    List.of(new WholePlace(allPackets(message, true), Places::asCopies));
             case Component.AllPackets(var message) ->
-                    List.of(new WholePlace(allPackets(message), Places::asPackets));
+                    List.of(new WholePlace(allPackets(message, false), Places::asPackets));
             case Component.Abstraction(var _, var refinement) ->
                     List.of(new ObservedPart.Abstract(abstraction(refinement)));
             case Component.Inboxes(var message) ->
@@ -152,15 +155,15 @@ public final class Places {
 
     private ObservedPart chosenFrom(Component witness) {
         return switch (witness) {
-            case Component.Packets(var message) -> allPackets(message);
+            case Component.Packets(var message) -> allPackets(message, false);
             case Component.Hosts(var state) -> allHosts(state);
             case Component.OfState _, Component.TheBounds _, Component.Values _ ->
                     throw new IllegalArgumentException("a witness is a packet or a host");
         };
     }
 
-    private ObservedPart allPackets(Class<?> message) {
-        return new ObservedPart.AllPackets(tables, new InboxReader(tables, -1, message));
+    private ObservedPart allPackets(Class<?> message, boolean copies) {
+        return new ObservedPart.AllPackets(tables, new InboxReader(tables, -1, message), copies);
     }
 
     private ObservedPart allHosts(Class<?> state) {
@@ -175,6 +178,11 @@ public final class Places {
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Object asPackets(List<?> all) {
         return new Packets(all);
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    private static Object asCopies(List<?> all) {
+        return new PacketCopies(all);
     }
 
     /// What states stand for in the eyes of this refinement.

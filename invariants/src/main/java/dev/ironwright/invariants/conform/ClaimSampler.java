@@ -109,6 +109,7 @@ final class ClaimSampler {
                 || claim.components().stream()
                         .anyMatch(component ->
                                 component instanceof Component.AllPackets
+                                        || component instanceof Component.AllCopies
                                         || component instanceof Component.Inboxes);
     }
 }

@@ -206,6 +206,7 @@ public final class Logs implements Closeable {
                                     hasDomain(instance, claim, parameter);
                             case Component.Packets _,
                                     Component.AllPackets _,
+                                    Component.AllCopies _,
                                     Component.Inboxes _,
                                     Component.TheBounds _ ->
                                     true;

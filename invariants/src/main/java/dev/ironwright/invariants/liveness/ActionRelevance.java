@@ -72,6 +72,7 @@ final class ActionRelevance {
             case Component.SharedVariables(var type) -> moves(action, type);
             case Component.Packets(var message) -> sends(action, message);
             case Component.AllPackets(var message) -> sends(action, message);
+            case Component.AllCopies(var message) -> sends(action, message);
             case Component.Inboxes(var message) -> sends(action, message);
             case Component.GhostVariables(var ghost) -> isSeen(action, ghost);
             case Component.Abstraction _ -> true;

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -111,6 +112,7 @@ public final class ModelWords {
                     BoundsType.isPart(instance.bounds().getClass(), type)
                             || type == Hosts.class
                             || type == Packets.class
+                            || type == PacketCopies.class
                             || type == Environment.class
                             || Ghost.class.isAssignableFrom(type);
             if (!single) {

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Witnessed;
@@ -125,6 +126,9 @@ public record ClaimType(
         }
         if (raw == Packets.class) {
             return Optional.of(new Component.AllPackets(argument));
+        }
+        if (raw == PacketCopies.class) {
+            return Optional.of(new Component.AllCopies(argument));
         }
         if (raw == Inbox.class) {
             return Optional.of(new Component.Inboxes(argument));

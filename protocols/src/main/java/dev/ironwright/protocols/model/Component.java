@@ -18,6 +18,9 @@ public sealed interface Component {
     /// All packets in the network whose message is of this type, at once.
     record AllPackets(Class<?> message) implements OfState {}
 
+    /// The same as [AllPackets], with every copy of equal packets.
+    record AllCopies(Class<?> message) implements OfState {}
+
     /// The state of a specification.
     ///
     /// @param refinement the claim that says which

@@ -191,6 +191,7 @@ record WellFormed(Setup setup) {
             case Component.GhostVariables(var type) -> missing(type, variables());
             case Component.Packets _,
                     Component.AllPackets _,
+                    Component.AllCopies _,
                     Component.Abstraction _,
                     Component.Inboxes _,
                     Component.TheEnvironment _,

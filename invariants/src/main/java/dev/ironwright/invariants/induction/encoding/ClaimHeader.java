@@ -59,6 +59,11 @@ public final class ClaimHeader {
             case Component.TheBounds _ -> constant(List.of(space.instance().bounds()));
             case Component.Values(var parameter) ->
                     constant(space.instance().domains().of(type.record(), parameter));
+            case Component.AllCopies _ ->
+                    throw new InductionException(
+                            ("induction cannot count copies of packets: claim=%s."
+                                            + " Use Packets<…>, or verify the claim with check.")
+                                    .formatted(type.name()));
             case Component.AllPackets(var message) ->
                     crowd(List.of(PacketGroup.of(space, message)));
             case Component.Inboxes(var message) -> crowd(inboxes(message));

@@ -12,6 +12,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.Shape;
@@ -187,6 +188,8 @@ public final class StatePictures {
             case Component.Hosts(var role) -> (List) hosts(role, state);
             case Component.AllHosts(var role) -> List.of(new Hosts(hosts(role, state)));
             case Component.Packets(var message) -> (List) pending(message, state);
+            case Component.AllCopies(var message) ->
+                    List.of(new PacketCopies(packets(message, state)));
             case Component.AllPackets(var message) ->
                     List.of(new Packets(packets(message, state).stream().distinct().toList()));
             case Component.Inboxes(var message) ->

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.internal.ModelAssertions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ final class ModelClassLoader extends URLClassLoader {
                 Protocol.class.getClassLoader());
         this.classPath = List.copyOf(classPath);
         this.classFiles = Map.copyOf(classFiles);
+        ModelAssertions.enable(this);
         this.isModel = isModel;
     }
 

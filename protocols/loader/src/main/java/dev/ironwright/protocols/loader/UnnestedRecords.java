@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.SharedAction;
@@ -35,7 +36,14 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
 
     /// What only a protocol with hosts can be asked about.
     private static final Set<Class<?>> OF_HOSTS =
-            Set.of(At.class, Hosts.class, Packet.class, Packets.class, Inbox.class, Change.class);
+            Set.of(
+                    At.class,
+                    Hosts.class,
+                    Packet.class,
+                    Packets.class,
+                    PacketCopies.class,
+                    Inbox.class,
+                    Change.class);
 
     /// A part that the model does without.
     record Left(Class<?> type, String why) {

@@ -67,6 +67,7 @@ final class UnreceivedMessages {
                         switch (component) {
                             case Component.Packets(var type) -> Stream.of(type);
                             case Component.AllPackets(var type) -> Stream.of(type);
+                            case Component.AllCopies(var type) -> Stream.of(type);
                             case Component.Inboxes(var type) -> Stream.of(type);
                             default -> Stream.empty();
                         });
