@@ -286,9 +286,12 @@ class PacketCornersTest {
     void aHostWritesToItself(Network network) {
         var found = agreed(Diary.class, network);
         assertEquals(network.consumes() ? "deadlock" : "holds", found.verdict());
+        // A queue that only a loss can unblock is a deadlock, which ends the search early.
+        assertEquals(network.ordered() ? List.of("ReadsTheLast") : List.of(), found.unreached());
+        var instance = Model.of(Diary.class).within(Map.of(), Optional.of(network));
         assertEquals(
                 network == Network.ORDERED ? List.of("ReadsTheLast") : List.of(),
-                found.unreached());
+                Agreement.on(instance, Plan.DEFAULT.withDeadlock(false)).unreached());
     }
 
     @ParameterizedTest

@@ -9,6 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.StepConstraint;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +48,49 @@ class ProtocolCheckTest {
                 return self.count < 0 ? skip("wrapped round") : to(new Host(self.count + 1));
             }
         }
+    }
+
+    /// Settles only because a step constraint stops the counting.
+    static final class Bounded implements Protocol<Bounded.Bounds> {
+        record Bounds(@Default("false") boolean assumed) {}
+
+        record Host(int count) {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            var setup = new Setup().hosts(Host.class, 1, _ -> Outcome.to(new Host(0))).roundRobin();
+            return bounds.assumed ? setup.assume("counting ends", Few.class) : setup;
+        }
+
+        record Count() implements HostAction<Host> {
+            @Override
+            public Outcome<Host> step(Host self, Local at) {
+                return oneOf(to(self), to(new Host(self.count + 1)));
+            }
+        }
+
+        record Few(Change<Host> host) implements StepConstraint {
+            @Override
+            public boolean holds() {
+                return host.after().count <= 2;
+            }
+        }
+
+        record Settles(At<Host> host) implements EventuallyAlways {
+            @Override
+            public boolean holds() {
+                return host.state().count == 2;
+            }
+        }
+    }
+
+    @Test
+    void livenessThatDependsOnABoundPassesOnlyIfItIsAssumed() {
+        var message = messageOf(ProtocolCheck.of(new Bounded()));
+        assertTrue(
+                message.contains("inconclusive") && message.contains("step constraint Few"),
+                message);
+        assertHolds(new Bounded(), new Bounded.Bounds(true));
     }
 
     @Test

@@ -9,12 +9,17 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -33,6 +38,47 @@ class RamblingTest {
     @Tag("long")
     void agreesWithBruteForceOnManySmallGraphs() {
         LongStream.range(150, 20_000).forEach(RamblingTest::compare);
+    }
+
+    /// Excludes every step into node 1.
+    record AvoidsStep(Change<Rambling.Place> place) implements StepConstraint {
+        @Override
+        public boolean holds() {
+            return place.after().node() != 1;
+        }
+    }
+
+    /// Excludes node 1.
+    record AvoidsState(Rambling.Place place) implements Constraint {
+        @Override
+        public boolean holds() {
+            return place.node() != 1;
+        }
+    }
+
+    @Test
+    void aBoundNeverChangesAConclusiveResult() {
+        var seen = new TreeSet<String>();
+        for (long seed = 0; seed < 150; seed++) {
+            var whole = labels(seed, List.of());
+            var bounded = labels(seed, List.of(AvoidsStep.class));
+            assertEquals(labels(seed, List.of(AvoidsState.class)), bounded, "seed=" + seed);
+            for (int i = 0; i < whole.size(); i++) {
+                seen.add(whole.get(i) + " " + bounded.get(i));
+            }
+        }
+        assertEquals(
+                Set.of("holds holds", "holds undecided", "liveness liveness", "liveness undecided"),
+                seen);
+    }
+
+    private static List<String> labels(long seed, List<Class<?>> constraints) {
+        var instance = Model.of(Rambling.class, constraints).within(new Rambling.Bounds(seed));
+        return Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT)
+                .claims()
+                .stream()
+                .map(claim -> claim.answer().label())
+                .toList();
     }
 
     private static void compare(long seed) {

@@ -113,6 +113,9 @@ record CheckTextOutput(Console console, ParsedOptions given) implements CheckOut
     /// Goals that a limit left open are named by the verdict.
     private void undecided(LivenessReport found) {
         var undecided = new ArrayList<>(found.undecided());
+        found.claims().stream()
+                .filter(claim -> !claim.truncations().isEmpty())
+                .forEach(claim -> undecided.remove(claim.claim()));
         if (found.report().verdict() instanceof Verdict.HoldsWithin(var _, var _, var unreached)) {
             undecided.removeAll(unreached);
         }

@@ -29,6 +29,7 @@ class WhyPanesWindowTest {
                     history    | abd-register:reads-the-future    | | ActsAsOneRegister | No order
                     lasso      | alternating-bit:unlucky          | | SentIsTaken | And yet it is fair
                     link       | lock:keeps-the-lock | fair=true  | EveryHostGetsTheLock | waits for Grant
+                    truncated  | alternating-bit | fair=true      | SentIsTaken | truncated by
                     vacuous    | lock | lastEpoch=1               | EpochGrows | Nothing that it ranges over
                     """)
     void aClaimThatFailsSaysWhy(
@@ -57,6 +58,17 @@ class WhyPanesWindowTest {
                 window.await(window.model().pageProperty(), Page.TRACE::equals);
                 window.picture("61-" + kind + "-trace-dark");
             }
+        }
+    }
+
+    @Test
+    void theVerdictPrintsAssumptions() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("leader-lease:in-time");
+            window.press(KeyCode.F5);
+            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            assertTrue(window.text(".banner-detail").contains("Assumed: only leases"));
+            window.picture("60-assumed");
         }
     }
 
