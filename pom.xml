@@ -441,6 +441,8 @@
       <id>long</id>
       <properties>
         <tests.excluded />
+        <!-- These tests run long enough to benefit from the optimizing compiler. -->
+        <quick.jvm>-XX:TieredStopAtLevel=4</quick.jvm>
       </properties>
     </profile>
     <profile>

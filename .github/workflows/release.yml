@@ -6,6 +6,8 @@ on:
 permissions:
   contents: write
 jobs:
+  tests:
+    uses: ./.github/workflows/long-tests.yml
   packages:
     strategy:
       matrix:
@@ -25,7 +27,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: {name: "${{ matrix.os }}", path: launcher/target/packages}
   recipes:
-    needs: packages
+    needs: [packages, tests]
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
