@@ -159,10 +159,16 @@ class SymmetryAgreementTest {
     @ParameterizedTest
     @EnumSource
     void whateverTheSearchTurnsToItFindsTheSame(Network network) {
+        // Over an ordered lossy network, partial-order reduction needs the deadlock check off.
+        var plans =
+                network == Network.ORDERED_LOSSY
+                        ? List.of(Plan.DEFAULT, Plan.DEFAULT.withDeadlock(false))
+                        : List.of(Plan.DEFAULT);
         var turns =
                 small(2 * SEEDS, seed -> ofStates(seed, network))
                         .parallel()
-                        .mapToObj(seed -> turn(seed, network))
+                        .boxed()
+                        .flatMap(seed -> plans.stream().map(plan -> turn(seed, network, plan)))
                         .collect(Collectors.toSet());
         assertEquals(EnumSet.allOf(Turn.class), turns);
     }
@@ -178,10 +184,10 @@ class SymmetryAgreementTest {
     }
 
     /// With few states that are many.
-    private static Turn turn(long seed, Network network) {
+    private static Turn turn(long seed, Network network, Plan plan) {
         var instance = ofStates(seed, network);
-        var expected = ReferenceExplorer.explore(instance, Plan.DEFAULT);
-        var report = Agreement.check(instance, Plan.DEFAULT.withMany(20));
+        var expected = ReferenceExplorer.explore(instance, plan);
+        var report = Agreement.check(instance, plan.withMany(20));
         var found = Findings.of(report);
         var words = "seed=%d network=%s".formatted(seed, network);
         assertEquals(expected.verdict(), found.verdict(), words);

@@ -51,32 +51,33 @@ class ProtocolCheckTest {
     }
 
     /// Settles only because a step constraint stops the counting.
-    static final class Bounded implements Protocol<Bounded.Bounds> {
-        record Bounds(@Default("false") boolean assumed) {}
+    static final class Bounded implements Protocol<Bounded.Choice> {
+        record Choice(@Default("false") boolean assumed) {}
 
-        record Host(int count) {}
+        record Tally(int count) {}
 
         @Override
-        public Setup setup(Bounds bounds) {
-            var setup = new Setup().hosts(Host.class, 1, _ -> Outcome.to(new Host(0))).roundRobin();
+        public Setup setup(Choice bounds) {
+            var setup =
+                    new Setup().hosts(Tally.class, 1, _ -> Outcome.to(new Tally(0))).roundRobin();
             return bounds.assumed ? setup.assume("counting ends", Few.class) : setup;
         }
 
-        record Count() implements HostAction<Host> {
+        record Count() implements HostAction<Tally> {
             @Override
-            public Outcome<Host> step(Host self, Local at) {
-                return oneOf(to(self), to(new Host(self.count + 1)));
+            public Outcome<Tally> step(Tally self, Local at) {
+                return oneOf(to(self), to(new Tally(self.count + 1)));
             }
         }
 
-        record Few(Change<Host> host) implements StepConstraint {
+        record Few(Change<Tally> host) implements StepConstraint {
             @Override
             public boolean holds() {
                 return host.after().count <= 2;
             }
         }
 
-        record Settles(At<Host> host) implements EventuallyAlways {
+        record Settles(At<Tally> host) implements EventuallyAlways {
             @Override
             public boolean holds() {
                 return host.state().count == 2;
@@ -90,7 +91,7 @@ class ProtocolCheckTest {
         assertTrue(
                 message.contains("inconclusive") && message.contains("step constraint Few"),
                 message);
-        assertHolds(new Bounded(), new Bounded.Bounds(true));
+        assertHolds(new Bounded(), new Bounded.Choice(true));
     }
 
     @Test
