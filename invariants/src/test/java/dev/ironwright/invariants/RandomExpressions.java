@@ -43,7 +43,7 @@ final class RandomExpressions {
                     ((#B ? new ArrayList<>(List.of(#I)) : new TreeSet<Integer>()).size() + #K)
                     (switch (#N.phase) { case IDLE -> #I; case BUSY, DONE -> #I; })
                     (switch ((Command) #C) { case Put(int #v) when #v > 0 -> #v + 1; case Put _ -> #I; case Clear _ -> #K; })
-                    (switch ("k" + #I) { case "k0": case "k1": yield #I; default: yield #K; })
+                    (switch ("k" + #I) { case "k0": case "k1": yield 1 + #I; default: yield #K; })
                     get(() -> { int #v = 0; for (int #vi : values(#N)) { if (#B) continue; #v += #vi; } return #v; })
                     get(() -> { var #v = new int[] {#I}; do { #v[0]++; } while (#v[0] % 3 != 0); return #v[0]; })
                     get(() -> { try { return List.of(1, 2).get(#I); } catch (IndexOutOfBoundsException | IllegalStateException #v) { return #I + 1; } })

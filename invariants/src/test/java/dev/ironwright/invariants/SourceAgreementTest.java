@@ -1,5 +1,6 @@
 package dev.ironwright.invariants;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +26,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,10 +51,10 @@ class SourceAgreementTest {
     }
 
     private void assertAgreement(LongStream seeds) {
-        var all =
+        var all = new ArrayList<Findings>();
+        assertAll(
                 seeds.mapToObj(seed ->
-                                assertDoesNotThrow(() -> compare(seed), () -> "seed=" + seed))
-                        .toList();
+                        () -> all.add(assertDoesNotThrow(() -> compare(seed), "seed=" + seed))));
         var verdicts = all.stream().map(Findings::verdict).toList();
         var counts = all.stream().map(Findings::distinct).toList();
         assertTrue(
