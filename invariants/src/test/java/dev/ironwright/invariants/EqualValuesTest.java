@@ -1,17 +1,22 @@
 package dev.ironwright.invariants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.model.Instance;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /// Equal values are separate states where the model may behave differently.
 class EqualValuesTest {
@@ -30,6 +36,7 @@ class EqualValuesTest {
             import com.google.common.collect.*;
             import java.util.*;
 
+            class Ids { static final Twins.Id TWO = new Twins.Id(2); }
             public class Twins implements Protocol<Twins.Bounds> {
                 record Bounds() {}
                 record Id(int n) { static final Id ONE = new Id(1); }
@@ -40,6 +47,9 @@ class EqualValuesTest {
                 record Box($TYPE value) implements Message {}
                 record Node(Optional<Box> box) {}
                 static <T> T first(Iterable<T> all) { return all.iterator().next(); }
+                static boolean ascends(Set<Integer> all, int[] last) {
+                    return all.stream().allMatch(n -> last[0] < (last[0] = n));
+                }
                 public Setup setup(Bounds b) {
                     return new Setup().hosts(Node.class, 1, at -> Outcome.to(new Node(Optional.empty())));
                 }
@@ -78,6 +88,9 @@ class EqualValuesTest {
                     SortedSet<Integer> | b ? ImmutableSortedSet.of(1).descendingSet() : ImmutableSortedSet.of(1) | v.headSet(0).isEmpty()
                     Set<Entry> | Set.of(new Entry(1, list.get(0))) | first(v).extra() + 1 == 2
                     Id | b ? new Id(1) : Id.ONE | v == Id.ONE
+                    Id | b ? new Id(2) : Ids.TWO | v == Ids.TWO
+                    Set<Integer> | ImmutableSet.copyOf(list) | ascends(v, new int[1])
+                    Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.get().toString().contains("1, 2")
                     """)
     void anObservedDifferenceIsExplored(String type, String value, String claim) {
         assertEquals("violated:Holds", Expectation.found(check(type, value, claim).verdict()));
@@ -113,18 +126,48 @@ class EqualValuesTest {
         assertEquals(verdict, Expectation.found(check(name, Files.readString(file)).verdict()));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aConstantKeepsItsIdentityOnACluster(int seed) {
+        var report = checkOnCluster(source("Id", "b ? Id.ONE : Ids.TWO", "v != Ids.TWO"), seed);
+        assertEquals("violated:Holds", Expectation.found(report.verdict()));
+    }
+
+    /// The second order appears only in states whose fingerprints are already known.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void aClusterNeverMergesOrdersThatMatter(int seed) {
+        var value = "ImmutableSet.copyOf(self.box.isEmpty() ? List.of(1, 2) : List.of(2, 1))";
+        var report = checkOnCluster(source("Set<Integer>", value, "first(v) == 1"), seed);
+        var failed = assertInstanceOf(Verdict.Failed.class, report.verdict());
+        assertTrue(
+                failed.mistake().what().contains("cannot distinguish equal values"),
+                failed::toString);
+    }
+
+    private static Report checkOnCluster(String source, int seed) {
+        var instance = instance("Twins", source);
+        try (var cluster = new SeveralProcesses(instance, new SplittableRandom(seed))) {
+            return Checker.checkOn(
+                    cluster, instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
+        }
+    }
+
+    private static String source(String type, String value, String claim) {
+        return MODEL.replace("$TYPE", type).replace("$VALUE", value).replace("$CLAIM", claim);
+    }
+
+    private static Instance instance(String name, String source) {
+        return Loader.compile(List.of(new SourceFile(name + ".java", source)))
+                .model()
+                .within(Map.of(), Optional.empty());
+    }
+
     private static Report check(String type, String value, String claim) {
-        return check(
-                "Twins",
-                MODEL.replace("$TYPE", type).replace("$VALUE", value).replace("$CLAIM", claim));
+        return check("Twins", source(type, value, claim));
     }
 
     private static Report check(String name, String source) {
-        var model = Loader.compile(List.of(new SourceFile(name + ".java", source))).model();
-        return Checker.check(
-                model.within(Map.of(), Optional.empty()),
-                Plan.DEFAULT.withWorkers(1),
-                new Control(),
-                Progress.Listener.SILENT);
+        return Agreement.check(instance(name, source), Plan.DEFAULT.withWorkers(1));
     }
 }

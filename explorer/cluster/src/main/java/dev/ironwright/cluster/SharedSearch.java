@@ -37,7 +37,6 @@ record SharedSearch(String id, PortableInstance protocol) implements Serializabl
         var instance = protocol.instance();
         var tables = new Tables(instance);
         return new Part(
-                new ClusterMember(tables, new Claims(tables)),
-                new ValueCoding(instance.model().type().getClassLoader()));
+                new ClusterMember(tables, new Claims(tables)), new ValueCoding(instance.model()));
     }
 }

@@ -51,7 +51,7 @@ final class SparkCluster implements Cluster {
         }
         spark = new JavaSparkContext(settings);
         partitions = PARTITIONS_PER_CORE * spark.defaultParallelism();
-        coding = new ValueCoding(instance.model().type().getClassLoader());
+        coding = new ValueCoding(instance.model());
         search =
                 spark.broadcast(
                         new SharedSearch(

@@ -2,12 +2,16 @@ package dev.ironwright.explorer.cluster;
 
 import com.google.common.primitives.ImmutableLongArray;
 
+import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Message;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
 
 /// Says what the ids of a state stand for in words that mean the same in every process.
 ///
@@ -19,6 +23,7 @@ public final class StableStates {
     private final Tables tables;
     private final LocalValues values;
     private final int firstChannel;
+    private final Map<Interner, Integer> verified = new HashMap<>();
 
     public StableStates(Tables tables, LocalValues values) {
         this.tables = tables;
@@ -49,6 +54,28 @@ public final class StableStates {
         synchronized (tables) {
             return tables.channel(pair / tables.hosts(), pair % tables.hosts()).slot();
         }
+    }
+
+    /// Checks that no value interned since the last call shares its hash with a different one. A
+    /// state with such a value looks visited, so it would never be sent and compared.
+    public void verifyNewValues() {
+        synchronized (tables) {
+            for (int host = 0; host < tables.hosts(); host++) {
+                verify(tables.states(host));
+            }
+            for (var channel : tables.channels()) {
+                verify(channel.messages());
+            }
+            verify(tables.sharedValues());
+            verify(tables.ghostValues());
+        }
+    }
+
+    private void verify(Interner slot) {
+        for (int id = verified.getOrDefault(slot, 0); id < slot.size(); id++) {
+            var _ = values.wordOf(slot.value(id));
+        }
+        verified.put(slot, slot.size());
     }
 
     /// What an id stands for.

@@ -1,7 +1,9 @@
 package dev.ironwright.explorer.cluster;
 
 import dev.ironwright.explorer.Coverage;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
@@ -28,10 +30,30 @@ import java.util.Optional;
 public final class ValueCoding {
 
     private final ClassLoader classes;
+    private final StateEquivalence equivalence;
 
-    /// @param classes finds the classes of the values
-    public ValueCoding(ClassLoader classes) {
+    /// Creates the coding for the values of a model.
+    public ValueCoding(Model model) {
+        this(model.type().getClassLoader(), StateEquivalence.of(model));
+    }
+
+    ValueCoding(ClassLoader classes, StateEquivalence equivalence) {
         this.classes = classes;
+        this.equivalence = equivalence;
+    }
+
+    /// A constant that the model compares with `==`, written by name to preserve its identity.
+    private record Constant(Class<?> owner, String name) implements Serializable {
+        private Object readResolve() throws InvalidClassException {
+            try {
+                var field = owner.getDeclaredField(name);
+                field.setAccessible(true);
+                return field.get(null);
+            } catch (ReflectiveOperationException e) {
+                throw new InvalidClassException(
+                        owner.getName(), "cannot read the constant " + name, e);
+            }
+        }
     }
 
     /// A record on its way.
@@ -40,18 +62,11 @@ public final class ValueCoding {
     @SuppressWarnings("ArrayRecordComponent")
     private record Written(Class<?> type, @Nullable Object[] components) implements Serializable {
 
-        static Written of(Record value) throws IOException {
-            var components = value.getClass().getRecordComponents();
-            var written = new Object[components.length];
-            for (int i = 0; i < written.length; i++) {
-                try {
-                    var accessor = components[i].getAccessor();
-                    accessor.setAccessible(true);
-                    written[i] = accessor.invoke(value);
-                } catch (ReflectiveOperationException e) {
-                    throw new IOException("a component cannot be read: " + components[i], e);
-                }
-            }
+        static Written of(Record value) {
+            var written =
+                    Records.components(value.getClass()).stream()
+                            .map(it -> Records.get(it, value))
+                            .toArray();
             return new Written(value.getClass(), written);
         }
 
@@ -87,7 +102,7 @@ public final class ValueCoding {
         }
     }
 
-    private static final class Output extends ObjectOutputStream {
+    private final class Output extends ObjectOutputStream {
 
         Output(OutputStream out) throws IOException {
             super(out);
@@ -96,8 +111,15 @@ public final class ValueCoding {
 
         @Override
         protected Object replaceObject(Object value) throws IOException {
+            var constant =
+                    classes.equals(value.getClass().getClassLoader()) && !(value instanceof Enum<?>)
+                            ? equivalence.comparedConstant(value)
+                            : null;
+            if (constant != null) {
+                return new Constant(constant.getDeclaringClass(), constant.getName());
+            }
             return switch (value) {
-                case Written _, Perhaps _ -> value;
+                case Written _, Perhaps _, Constant _ -> value;
                 case Record record -> Written.of(record);
                 case Optional<?> optional -> new Perhaps(optional.orElse(null));
                 default -> value;

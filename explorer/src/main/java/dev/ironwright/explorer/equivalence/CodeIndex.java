@@ -43,6 +43,10 @@ final class CodeIndex {
     private static final Pattern COLLECTION =
             Pattern.compile(".*(Set|Map|Collection|Iterable|Multiset|Multimap|Table)");
 
+    private static final Pattern MUTATOR =
+            Pattern.compile(
+                    "(add|put|remove|poll|offer|compute|getAnd|compareAnd).*|.*AndGet|set|merge|push|pop|append|next");
+
     /// The code of a method.
     record Body(MethodModel method, List<CodeElement> code) {
         boolean isStatic() {
@@ -182,6 +186,64 @@ final class CodeIndex {
                 default -> {}
             }
         }
+    }
+
+    /// Returns the binary names of the classes that have a static field of a reference type.
+    List<String> constantOwners() {
+        return classes.values().stream()
+                .filter(type ->
+                        type.fields().stream()
+                                .anyMatch(field ->
+                                        field.flags().has(AccessFlag.STATIC)
+                                                && field.fieldTypeSymbol().isClassOrInterface()))
+                .map(type -> type.thisClass().asInternalName().replace('/', '.'))
+                .sorted()
+                .toList();
+    }
+
+    /// Returns true if a lambda or method reference may modify something that it captures.
+    boolean isStateful(InvokeDynamicInstruction function) {
+        var target = target(function);
+        return target != null
+                && function.typeSymbol().parameterCount() > 0
+                && modifies(
+                        internalName(target.owner()),
+                        target.methodName(),
+                        target.lookupDescriptor());
+    }
+
+    private boolean modifies(String owner, String name, String descriptor) {
+        if (isLibrary(owner)) {
+            return MUTATOR.matcher(name).matches();
+        }
+        return methods(owner, name + descriptor).stream()
+                .anyMatch(body ->
+                        hasArrayParameter(body)
+                                || body.code.stream().anyMatch(CodeIndex::modifies));
+    }
+
+    private static boolean modifies(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                        && isLibrary(call.owner().asInternalName())
+                        && MUTATOR.matcher(call.name().stringValue()).matches()
+                || element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD;
+    }
+
+    private static boolean hasArrayParameter(Body body) {
+        return body.method.methodTypeSymbol().parameterList().stream().anyMatch(ClassDesc::isArray);
+    }
+
+    /// Returns true if the model calls `toString` on a class, which exposes all of its fields.
+    boolean prints(Class<?> type) {
+        var symbol = ClassDesc.of(type.getName());
+        return calls.get("toString()Ljava/lang/String;").stream()
+                .anyMatch(site ->
+                        switch (site.element()) {
+                            case InvokeInstruction call -> call.owner().asSymbol().equals(symbol);
+                            case InvokeDynamicInstruction function ->
+                                    functionType(function).parameterList().contains(symbol);
+                            default -> false;
+                        });
     }
 
     boolean contains(String className) {

@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Ordering;
+import com.google.common.collect.Streams;
 import com.google.common.collect.Table;
 
 import dev.ironwright.protocols.internal.collect.StableMap;
@@ -143,11 +144,8 @@ public final class StateEquivalence extends Equivalence<Object> {
         if (a.getClass() != b.getClass()) {
             return false;
         }
-        for (var constant : constants.computeIfAbsent(a.getClass(), this::constantsOf)) {
-            var value = ValueOrder.read(constant, null);
-            if ((value == a || value == b) && isObserved(constant, Aspect.IDENTITY)) {
-                return false;
-            }
+        if (comparedConstant(a) != null || comparedConstant(b) != null) {
+            return false;
         }
         for (var field : ValueOrder.fields(a.getClass())) {
             var x = ValueOrder.read(field, a);
@@ -161,9 +159,42 @@ public final class StateEquivalence extends Equivalence<Object> {
         return true;
     }
 
-    /// Returns the constants of a type that it, its interfaces or the protocol declare.
+    /// Returns the static field that holds this very object, if the model compares it with `==`.
+    public @Nullable Field comparedConstant(Object value) {
+        for (var constant : constants.computeIfAbsent(value.getClass(), this::constantsOf)) {
+            if (ValueOrder.read(constant, null) == value && isObserved(constant, Aspect.IDENTITY)) {
+                return constant;
+            }
+        }
+        return null;
+    }
+
+    /// Indexing a built-in protocol would delay every start, so only its own class is searched.
+    private Stream<Class<?>> constantOwners() {
+        if (this == STRICT || protocol.getClassLoader() == getClass().getClassLoader()) {
+            return Stream.of(protocol);
+        }
+        var index = code.get();
+        synchronized (index) {
+            return index.constantOwners().stream().flatMap(this::load);
+        }
+    }
+
+    private Stream<Class<?>> load(String name) {
+        try {
+            var owner = Class.forName(name, false, protocol.getClassLoader());
+            var _ = owner.getDeclaredFields();
+            return Stream.of(owner);
+        } catch (ClassNotFoundException | LinkageError _) {
+            return Stream.empty(); // A library class whose optional dependencies are absent.
+        }
+    }
+
+    /// Returns the static fields that can hold a value of this type.
     private List<Field> constantsOf(Class<?> type) {
-        return Stream.concat(Stream.of(type, protocol), Arrays.stream(type.getInterfaces()))
+        return Streams.<Class<?>>concat(
+                        Stream.of(type), Arrays.stream(type.getInterfaces()), constantOwners())
+                .distinct()
                 .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
                 .filter(field ->
                         Modifier.isStatic(field.getModifiers())

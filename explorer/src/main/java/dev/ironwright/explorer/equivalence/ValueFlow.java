@@ -57,6 +57,8 @@ final class ValueFlow {
         synchronized (code) {
             if (source == null) {
                 trackElements();
+            } else if (aspect != Aspect.IDENTITY && code.prints(source.getDeclaringClass())) {
+                return true;
             } else if (aspect == Aspect.IDENTITY
                     || code.contains(CodeIndex.internalName(source.getDeclaringClass()))) {
                 code.reads(source.getName(), source.getType().descriptorString())
@@ -227,6 +229,10 @@ final class ValueFlow {
         var name = call.name().stringValue();
         if (enters(owner, name + call.type().stringValue(), slot)) {
             return;
+        }
+        if (neighbour(site, -1) instanceof InvokeDynamicInstruction function
+                && code.isStateful(function)) {
+            escaped();
         }
         boolean discarded = neighbour(site, 1).opcode() == Opcode.POP;
         boolean onReceiver = slot == 0 && call.opcode() != Opcode.INVOKESTATIC;

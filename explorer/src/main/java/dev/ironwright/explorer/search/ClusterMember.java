@@ -109,7 +109,7 @@ public final class ClusterMember {
         this.monitor = monitor;
         values = new LocalValues(StateEquivalence.of(tables.instance().model()));
         stable = new StableStates(tables, values);
-        coding = new ValueCoding(tables.instance().model().type().getClassLoader());
+        coding = new ValueCoding(tables.instance().model());
     }
 
     /// How values are written that go to other processes.
@@ -219,6 +219,7 @@ public final class ClusterMember {
                 pool.call(
                         () -> {
                             tables.verify();
+                            stable.verifyNewValues();
                             return 0;
                         },
                         () -> {});

@@ -61,6 +61,10 @@ final class Ghosts {
         return Objects.requireNonNull(events.get(id));
     }
 
+    Interner values() {
+        return values;
+    }
+
     long word(int id) {
         return values.word(id);
     }

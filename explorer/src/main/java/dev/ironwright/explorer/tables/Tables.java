@@ -229,6 +229,10 @@ public final class Tables {
         return states.get(host);
     }
 
+    public Interner ghostValues() {
+        return ghosts.values();
+    }
+
     public Interner sharedValues() {
         return shared;
     }

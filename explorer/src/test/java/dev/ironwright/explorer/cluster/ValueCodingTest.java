@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSortedMap;
 
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
@@ -22,7 +23,8 @@ import java.util.Set;
 /// That another process reads what was written, or that it is said why not.
 class ValueCodingTest {
 
-    private final ValueCoding coding = new ValueCoding(getClass().getClassLoader());
+    private final ValueCoding coding =
+            new ValueCoding(getClass().getClassLoader(), StateEquivalence.STRICT);
 
     enum Colour {
         RED {

@@ -77,7 +77,7 @@ final class CopiedValues {
         var components = new Object[shape.components.size()];
         boolean same = !own;
         for (int i = 0; i < components.length; i++) {
-            var component = fieldValue(shape.components.get(i), value);
+            var component = Records.get(shape.components.get(i), value);
             components[i] = copy(component);
             same &= components[i] == component;
         }
@@ -88,9 +88,9 @@ final class CopiedValues {
     /// would then not be a copy, and reads of it could not be attributed to one path.
     private Object rebuilt(Shape shape, Object[] components) {
         var copy = Records.construct(shape.constructor, components);
-        var declared = shape.components;
+        var declared = Records.components(copy.getClass());
         for (int i = 0; i < components.length; i++) {
-            var stored = fieldValue(declared.get(i), copy);
+            var stored = Records.get(declared.get(i), copy);
             if (stored != components[i]
                     && (stored instanceof Record || !components[i].equals(stored))) {
                 throw new UnreadableException(
@@ -98,11 +98,6 @@ final class CopiedValues {
             }
         }
         return copy;
-    }
-
-    private Object fieldValue(RecordComponent component, Object record) {
-        var field = Objects.requireNonNull(model.field(record.getClass(), component.getName()));
-        return Objects.requireNonNull(Notes.get(field, record));
     }
 
     private @Nullable Object copyOrNull(@Nullable Object value) {

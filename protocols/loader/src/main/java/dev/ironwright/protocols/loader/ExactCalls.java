@@ -58,15 +58,19 @@ final class ExactCalls {
 
     /// The same for a method reference, such as `Integer::sum`.
     static Optional<Consumer<CodeBuilder>> of(InvokeDynamicInstruction call) {
-        // A bound receiver would have to match the replacement's parameter type exactly.
-        return redirect(
-                call,
-                argument ->
-                        call.typeSymbol().parameterCount() > 0
-                                        && argument instanceof DirectMethodHandleDesc method
-                                        && narrows(method.owner(), method.methodName())
-                                ? argument
-                                : exact(argument));
+        boolean narrowsReceiver =
+                call.typeSymbol().parameterCount() == 1
+                        && call.bootstrapArgs().stream()
+                                .anyMatch(it ->
+                                        it instanceof DirectMethodHandleDesc method
+                                                && isCall(method)
+                                                && narrows(method.owner(), method.methodName()));
+        // A captured receiver must have exactly the parameter type of the replacement.
+        var type =
+                narrowsReceiver
+                        ? call.typeSymbol().changeParameterType(0, ConstantDescs.CD_Number)
+                        : call.typeSymbol();
+        return redirect(call, type, ExactCalls::exact);
     }
 
     /// Returns true for `Long.intValue` and the other conversions that can lose high bits.
@@ -77,6 +81,13 @@ final class ExactCalls {
     /// Returns the call site with its bootstrap arguments mapped, unless none of them changes.
     static Optional<Consumer<CodeBuilder>> redirect(
             InvokeDynamicInstruction call, UnaryOperator<ConstantDesc> mapping) {
+        return redirect(call, call.typeSymbol(), mapping);
+    }
+
+    private static Optional<Consumer<CodeBuilder>> redirect(
+            InvokeDynamicInstruction call,
+            MethodTypeDesc type,
+            UnaryOperator<ConstantDesc> mapping) {
         var before = call.bootstrapArgs();
         var after = before.stream().map(mapping).toArray(ConstantDesc[]::new);
         if (before.equals(Arrays.asList(after))) {
@@ -84,10 +95,7 @@ final class ExactCalls {
         }
         var site =
                 DynamicCallSiteDesc.of(
-                        call.bootstrapMethod(),
-                        call.name().stringValue(),
-                        call.typeSymbol(),
-                        after);
+                        call.bootstrapMethod(), call.name().stringValue(), type, after);
         return Optional.of(to -> to.invokedynamic(site));
     }
 

@@ -84,6 +84,7 @@ class ExactArithmeticTest {
                         "return most * two;",
                         "return -least;",
                         "return (int) most;",
+                        "Long n = most; return Optional.empty().orElseGet(n::intValue);",
                         "return (int) far;",
                         "return (long) far;",
                         "return (byte) (two + 200);",
@@ -141,7 +142,7 @@ class ExactArithmeticTest {
         assertResults(
                 Map.of(
                         "record Yes(int n) {} record No() {} return yes ? new Yes(two + 1) : new"
-                            + " No();",
+                                + " No();",
                         "Yes[n=3]",
                         "class A { int n = 1; } class B extends A {} class C extends A {}"
                                 + " A a = yes ? new B() : new C(); return a.n + two;",
