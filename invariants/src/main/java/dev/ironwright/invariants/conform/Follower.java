@@ -23,7 +23,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ public final class Follower {
     private final StepReader reader;
     private KnownHosts everybody;
     private final List<HostLog> courses = new ArrayList<>();
+    private final Map<HostId, ClientDeliveries> deliveries = new HashMap<>();
     private final SystemState now;
     private final SystemState begin;
     private final Deque<Past> past = new ArrayDeque<>();
@@ -138,6 +141,11 @@ public final class Follower {
         var wrong = follow(Long.MAX_VALUE);
         while (wrong.isEmpty() && !unasked.isEmpty()) {
             wrong = ask();
+        }
+        if (wrong.isEmpty() && steps == 0) {
+            throw new UnreadableLogException(
+                    "the logs contain no steps, so nothing was checked. Run the hosts until they"
+                            + " take a step.");
         }
         return wrong.orElseGet(() -> new ConformanceResult.Agrees(extent()));
     }
@@ -317,12 +325,19 @@ public final class Follower {
     }
 
     private void take(HostLog course, JsonObject line) throws DifferenceException {
+        var clients =
+                deliveries.computeIfAbsent(
+                        course.name, _ -> new ClientDeliveries(instance.setup(), memory.packets));
         if (line.has("state")) {
+            clients.restart();
             beginAgain(course, line);
             return;
         }
         var received = Optional.<Packet<?>>ofNullable(course.received);
         course.received = null;
+        if (received.isPresent() && !hasLog(received.get().source())) {
+            clients.receive(received.get());
+        }
         received.ifPresent(packet -> arrive(course, packet));
         if (line.has("kept")) {
             return;
@@ -334,6 +349,7 @@ public final class Follower {
         now.take(course.host, did.step(), did.next());
         if (!did.step().sent().isEmpty()) {
             course.unsaid.clear();
+            clients.sent();
         }
         course.unsaid.add(did.next());
         steps++;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /// What one host writes down, line by line.
 ///
-/// A line that its host did not finish, since it was killed, is none.
+/// A truncated line is skipped only at the end of the file or before a restart.
 final class StepFile implements Closeable {
 
     private static final int AT_ONCE = 1 << 16;
@@ -29,6 +29,7 @@ final class StepFile implements Closeable {
     private int from;
     private int to;
     private int number;
+    private boolean terminated;
     private String damage = "";
     private @Nullable JsonObject next;
 
@@ -58,6 +59,9 @@ final class StepFile implements Closeable {
         next = null;
         for (var text = text(); next == null && text != null; text = next == null ? text() : null) {
             number++;
+            if (text.isBlank()) {
+                continue;
+            }
             var line = parse(text);
             // A host that was killed while it wrote begins again in a new line.
             if (!damage.isEmpty() && (line == null || !line.has("state"))) {
@@ -65,11 +69,37 @@ final class StepFile implements Closeable {
             }
             if (line == null) {
                 damage = place() + ": no line of a log: " + text;
+                if (!isTruncated(text)) {
+                    throw new UnreadableLogException(damage);
+                }
             } else {
                 damage = "";
                 next = line;
             }
         }
+        if (!damage.isEmpty() && terminated && !growing) {
+            throw new UnreadableLogException(damage);
+        }
+    }
+
+    /// Returns true for an unclosed JSON object, or the zeros that a power failure can leave.
+    private static boolean isTruncated(String text) {
+        int depth = 0;
+        boolean quoted = false;
+        boolean escaped = false;
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c == '"' && !escaped) {
+                quoted = !quoted;
+            } else if (!quoted && (c == '{' || c == '}')) {
+                depth += c == '{' ? 1 : -1;
+            }
+            escaped = c == '\\' && !escaped;
+            if (depth <= 0 && c != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static @Nullable JsonObject parse(String text) {
@@ -86,6 +116,7 @@ final class StepFile implements Closeable {
                 if (bytes[at] == '\n') {
                     begun.write(bytes, from, at - from);
                     from = at + 1;
+                    terminated = true;
                     return whole();
                 }
             }
@@ -93,6 +124,7 @@ final class StepFile implements Closeable {
             from = 0;
             to = Math.max(0, in.read(bytes));
             if (to == 0) {
+                terminated &= begun.size() == 0;
                 return growing || begun.size() == 0 ? null : whole();
             }
         }

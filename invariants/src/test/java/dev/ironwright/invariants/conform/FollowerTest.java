@@ -3,6 +3,7 @@ package dev.ironwright.invariants.conform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.conform.Follower.Memory;
@@ -133,6 +134,72 @@ class FollowerTest {
         assertEquals(Optional.empty(), follower.follow(100));
         assertEquals(steps, follower.extent().steps());
         assertTrue(follower.isLevel());
+    }
+
+    private ConformanceResult conform(Instance instance, String steps) throws IOException {
+        Files.deleteIfExists(folder.resolve("player0" + ENDING));
+        begin("player0", 0);
+        write("player0", steps);
+        try (var logs = new Logs(folder, ENDING)) {
+            return logs.follow(instance);
+        }
+    }
+
+    @Test
+    void rejectsLogsWithoutStepsOrWithUnreadableCompleteLines() throws IOException {
+        var step = serve("player0", "player1", 1);
+        for (var text : List.of("", "oops\n", step + "oops\n", step + "{\"a\n", step + "{oops}")) {
+            assertThrows(UnreadableLogException.class, () -> conform(rally(), text), text);
+        }
+        for (int end = 0; end < step.length() - 1; end++) {
+            assertEquals(1, conform(rally(), step + step.substring(0, end)).extent().steps());
+        }
+    }
+
+    /// Counts numbered requests.
+    static final class Service implements Protocol<Rally.Bounds> {
+        record Player(int hits) {}
+
+        record Fan() {}
+
+        record Request(long number, String text) implements Message {}
+
+        record Reply(long number, String text) implements Message {}
+
+        @Override
+        public Setup setup(Rally.Bounds bounds) {
+            return new Setup()
+                    .hosts(Service.Player.class, 1, _ -> Outcome.to(new Service.Player(0)))
+                    .hosts(Service.Fan.class, 1, _ -> Outcome.to(new Service.Fan()))
+                    .clients(Service.Fan.class, Request.class, Reply.class)
+                    .over(Network.UNORDERED);
+        }
+
+        record Count() implements Receive<Service.Player, Request> {
+            @Override
+            public Outcome<Service.Player> step(Service.Player self, Packet<Request> in, Local at) {
+                return to(new Service.Player(self.hits + 1));
+            }
+        }
+    }
+
+    private boolean permits(Network network, int first, int second) throws IOException {
+        var line =
+"""
+{"host":"player0","time":1,"action":"Count","parameters":[],"received":{"host":"fan77","message":{"#":"Request","number":%d,"text":""}},"sent":[],"changed":{"hits":%d}}
+""";
+        var instance = Model.of(Service.class).within(Map.of(), Optional.of(network));
+        return conform(instance, line.formatted(first, 1) + line.formatted(second, 2))
+                instanceof ConformanceResult.Agrees;
+    }
+
+    @Test
+    void clientRequestsObeyTheNetworkGuarantees() throws IOException {
+        assertFalse(permits(Network.UNORDERED, 1, 1));
+        assertTrue(permits(Network.UNORDERED_DUPLICATING, 1, 1));
+        assertTrue(permits(Network.UNORDERED, 2, 1));
+        assertFalse(permits(Network.ORDERED, 2, 1));
+        assertTrue(permits(Network.ORDERED, 1, 2));
     }
 
     @Test

@@ -35,6 +35,9 @@ final class StepSummary {
     }
 
     private static String right(FollowedSteps now) {
+        if (now.steps() == 0) {
+            return "No steps have been logged, so nothing has been checked.";
+        }
         var words = new StringBuilder();
         words.append("%,d steps, all as the model does them. ".formatted(now.steps()));
         if (now.asked() > 0 && now.claims() > 0) {

@@ -1,0 +1,86 @@
+package dev.ironwright.invariants.conform;
+
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.Records;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Checks that client requests reach one server as the model's network permits.
+///
+/// Clients write no log, but they number their requests, so the server's log reveals both
+/// duplication and reordering.
+final class ClientDeliveries {
+
+    private record Request(HostId client, long number) {}
+
+    private final Setup setup;
+    private final int capacity;
+
+    /// For each request, the number of the server's steps that had sent packets before it.
+    private final LinkedHashMap<Request, Long> delivered = new LinkedHashMap<>();
+
+    private final Map<HostId, Long> latest = new HashMap<>();
+    private long sends;
+
+    /// @param capacity the maximum number of requests to retain
+    ClientDeliveries(Setup setup, int capacity) {
+        this.setup = setup;
+        this.capacity = capacity;
+    }
+
+    void receive(Packet<?> packet) throws DifferenceException {
+        if (!setup.network().consumes()
+                || setup.faults().duplicates() > 0
+                || setup.clients()
+                        .filter(it -> it.request().isInstance(packet.message()))
+                        .isEmpty()) {
+            return;
+        }
+        var request = new Request(packet.source(), number((Record) packet.message()));
+        if (delivered.put(request, sends) != null) {
+            throw difference(request, "twice, but the model's network never duplicates packets");
+        }
+        long highest = latest.merge(request.client, request.number, Math::max);
+        if (setup.network().ordered() && highest > request.number) {
+            throw difference(
+                    request, "after request " + highest + ", but the model's network is ordered");
+        }
+        if (delivered.size() > capacity) {
+            var oldest = delivered.sequencedKeySet().removeFirst();
+            latest.remove(oldest.client, oldest.number);
+        }
+    }
+
+    /// Records that the server sent a packet, so all of its steps so far are durable.
+    void sent() {
+        sends++;
+    }
+
+    /// Discards the deliveries that a crash may have undone.
+    void restart() {
+        delivered.values().removeIf(before -> before == sends);
+        latest.clear();
+        delivered.keySet().forEach(it -> latest.merge(it.client, it.number, Math::max));
+    }
+
+    private static long number(Record request) {
+        for (var component : Records.components(request.getClass())) {
+            if (Records.get(component, request) instanceof Number number) {
+                return number.longValue();
+            }
+        }
+        throw new IllegalArgumentException("a client request has no number");
+    }
+
+    private static DifferenceException difference(Request request, String problem) {
+        return new DifferenceException(
+                "request %d of %s was received %s"
+                        .formatted(request.number, request.client, problem),
+                Optional.empty());
+    }
+}
