@@ -33,6 +33,12 @@
       <artifactId>ironwright-mutator</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional, so that projects that only check models do not get the server runtime. -->
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-generator</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-explorer</artifactId>
     </dependency>

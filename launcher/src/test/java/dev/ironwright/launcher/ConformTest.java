@@ -165,11 +165,16 @@ class ConformTest {
     @Test
     void aHostThatHasWrittenNothingCountsAsOne() throws IOException {
         simulate("lock");
+        var firstStep = Files.readAllLines(logs().resolve("host1.steps.jsonl")).subList(0, 2);
         for (var host : List.of("host1", "host2")) {
             var file = logs().resolve(host + ".steps.jsonl");
             Files.writeString(file, Files.readAllLines(file).getFirst() + "\n");
         }
         Files.writeString(logs().resolve("host0.steps.jsonl"), "");
+        var empty = Run.of("conform", logs().toString());
+        assertEquals(151, empty.exit());
+        assertTrue(empty.err().contains("no steps"), empty::err);
+        Files.write(logs().resolve("host1.steps.jsonl"), firstStep);
         var run = Run.of("conform", logs().toString());
         assertEquals(0, run.exit(), () -> run.out() + run.err());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,70 @@ class GenerateTest {
         var run = Run.of("generate", "paxos", "--out", out.toString(), "--max-states", "200");
         assertEquals(0, run.exit(), run.out() + run.err());
         assertTrue(run.out().contains("stopped at --max-states 200"), run.out());
+    }
+
+    @Test
+    void endsWithTheViolation() {
+        var run = Run.of("generate", "lock:announces-the-next", "--out", folder.toString());
+        assertTrue(run.verdict().contains("Violated: "), run.out());
+    }
+
+    private static final String SWITCHED =
+            """
+            import dev.ironwright.protocols.*;
+
+            public class Hand implements Protocol<Hand.Bounds> {
+                record Parameters(@Default("false") @Running("true") boolean eager) {}
+                record Bounds(Parameters parameters) {}
+                record Host(boolean holds) {}
+                record Pass() implements Message {}
+
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Host.class, 2, at -> Outcome.to(new Host(true))).over(Network.UNORDERED);
+                }
+
+                record Give(Parameters parameters) implements HostAction<Host> {
+                    public Outcome<Host> step(Host self, Local at) {
+                        if (!self.holds || !parameters.eager()) return skip("waits");
+                        return to(new Host(false)).send(at.next(), new Pass());
+                    }
+                }
+
+                record Take() implements Receive<Host, Pass> {
+                    public Outcome<Host> step(Host self, Packet<Pass> in, Local at) { return to(new Host(true)); }
+                }
+            }
+            """;
+
+    @Test
+    void shipsChosenParametersAndListsTheOthers() throws IOException {
+        var model = Files.writeString(folder.resolve("Hand.java"), SWITCHED).toString();
+        var out = folder.resolve("out");
+        var plain = Run.of("generate", model, "--out", out.toString());
+        assertTrue(plain.out().contains("eager=true (checked: false)"), plain.out() + plain.err());
+        assertFalse(plain.out().contains("Never compared"), plain.out());
+
+        var set = Run.of("generate", model, "--out", out.toString(), "--set", "eager=false");
+        assertFalse(set.out().contains("Not checked"), set.out());
+        assertTrue(set.out().contains("Never compared: Give, Take."), set.out());
+        var server = Files.readString(out.resolve("src/main/java/hand/HandServer.java"));
+        assertTrue(server.contains("\"eager=false\""), server);
+        assertFalse(Files.exists(out.resolve("src/main/java/dev/ironwright/runtime/simulation")));
+        assertTrue(Files.exists(out.resolve("src/test/java/dev/ironwright/runtime/simulation")));
+    }
+
+    @Test
+    @Tag("long")
+    void rejectsAReplicaThatOmitsItsVotes() throws IOException {
+        assertEquals(0, Run.of("generate", "iron-rsl", "--out", folder.toString()).exit());
+        var replica = folder.resolve("src/main/java/ironrsl/Replica.java");
+        Files.writeString(
+                replica,
+                Files.readString(replica)
+                        .replace("point, acceptor.votes())", "point, java.util.Map.of())"));
+        var run = Run.of("generate", "iron-rsl", "--out", folder.toString(), "--keep");
+        assertEquals(17, run.exit(), run.out());
+        assertTrue(run.verdict().startsWith("Different: "), run.out());
     }
 
     /// A host of the lock written anew: its state is one number, negative while it holds the lock.

@@ -1,16 +1,15 @@
 package dev.ironwright.launcher.cli;
 
-import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.generate.Generation;
+import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.CheckText;
-import dev.ironwright.protocols.generator.Generator;
-import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.model.Mistake;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,34 +63,43 @@ final class GenerateCommand implements Command {
         var text = new CheckText(console.ink());
         console.say(text.header(ready.spec(), ready.instance(), again));
         console.say("");
-        var project = Generator.generate(ready.loaded());
-        var written =
-                options.has("--keep")
-                        ? HandWritten.in(folder, project.withRuntime())
-                        : HandWritten.NONE;
-        var report = Search.of(ready.instance(), plan, console).report();
-        console.say(text.figures(report.census(), report.plan()));
-        var sentence = console.ink().sentence(new VerdictSentence(report).all());
-        console.say(LineWrapper.fold("  " + sentence, "  "));
-        var end = ExitCode.of(report.verdict());
-        if (end == ExitCode.INTERRUPTED) {
-            return end;
-        }
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            return failed(mistake, ready, console);
-        }
-        var walked =
-                options.number("--walks")
-                        .map(walks -> WalkedCells.of(ready, walks, plan.maxTime()));
-        if (walked.isPresent()) {
-            console.say("  " + walked.get().account());
-            if (walked.get().verdict() instanceof Verdict.Failed(var mistake, var _)) {
-                return failed(mistake, ready, console);
-            }
+        var output =
+                new Generation.Output(
+                        folder, options.has("--keep"), OutputFile.isForced(options), again);
+        var generation =
+                new Generation(
+                        ready.spec(),
+                        ready.loaded(),
+                        ready.instance(),
+                        choice.settings().keySet(),
+                        options.number("--walks"),
+                        output);
+        var control = new Control();
+        var result =
+                generation.run(
+                        instance -> {
+                            var report = Search.of(instance, plan, console, control).report();
+                            console.say(text.figures(report.census(), report.plan()));
+                            return report;
+                        },
+                        control);
+        return switch (result.status()) {
+            case WRITTEN -> print(result, ExitCode.OK, console);
+            case DIFFERENT -> print(result, ExitCode.DIFFERS, console);
+            case CANCELLED -> print(result, ExitCode.INTERRUPTED, console);
+            case MODEL_FAILED -> failed(result.mistake().orElseThrow(), ready, console);
+        };
+    }
+
+    private static ExitCode print(GenerationResult result, ExitCode exit, Console console) {
+        for (var line : result.details()) {
+            console.say(LineWrapper.fold("  " + console.ink().sentence(line), "    "));
         }
         console.say("");
-        return new GenerateOutput(ready, folder, OutputFile.isForced(options), again, console)
-                .write(project, written, report, walked);
+        for (var line : result.conclusion()) {
+            console.say(LineWrapper.fold(console.ink().sentence(line), "  "));
+        }
+        return exit;
     }
 
     private static ExitCode failed(Mistake mistake, Ready ready, Console console) {

@@ -23,7 +23,10 @@ final class Search {
     private Search() {}
 
     static LivenessReport of(Instance instance, Plan plan, Console console) {
-        var control = new Control();
+        return of(instance, plan, console, new Control());
+    }
+
+    static LivenessReport of(Instance instance, Plan plan, Console console, Control control) {
         var line = new ProgressLine(console, System::nanoTime);
         Interruption.onFirst(control::stop);
         try {

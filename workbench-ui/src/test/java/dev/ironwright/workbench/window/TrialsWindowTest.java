@@ -22,6 +22,17 @@ import java.util.stream.Collectors;
 class TrialsWindowTest {
 
     @Test
+    void generatingAViolatedModelShowsTheViolation(@TempDir Path folder) {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("lock:announces-the-next");
+            window.chooseFolder(folder);
+            window.press(KeyCode.SHIFT, KeyCode.F9);
+            assertTrue(told(window, window.model().samples().code()).contains("Violated: "));
+            window.picture("78-implementation-violated");
+        }
+    }
+
+    @Test
     void aModelIsWrittenAsCodeAndATraceReduced(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var samples = window.model().samples();

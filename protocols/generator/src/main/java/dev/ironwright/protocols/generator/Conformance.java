@@ -78,16 +78,32 @@ public sealed interface Conformance {
     /// order; every message sent must survive its codec. The start of every host is compared too.
     static Conformance check(
             Loaded loaded, GeneratedProject project, Iterable<Cell> cells, Instance instance) {
+        return check(loaded, project, List.of(new Reached(instance, cells)));
+    }
+
+    /// The cells that were reached in one instance of a model.
+    record Reached(Instance instance, Iterable<Cell> cells) {}
+
+    /// Compiles the project once and compares several instances, up to the first that differs.
+    static Conformance check(Loaded loaded, GeneratedProject project, List<Reached> reached) {
         var compiled = InMemory.compile(project.sources());
         if (!compiled.errors().isEmpty()) {
             return new Uncompilable(
                     compiled.errors().stream().map(Compiled.Fault::toString).toList());
         }
         var loader = new MemoryLoader(compiled.classes(), loaded.model().type().getClassLoader());
-        var comparison = new Comparison(project.target(loader), instance);
-        comparison.compareStarts();
-        cells.forEach(comparison::compare);
-        return of(comparison);
+        var total = new Counts(0, 0, 0);
+        for (var each : reached) {
+            var comparison = new Comparison(project.target(loader), each.instance());
+            comparison.compareStarts();
+            each.cells().forEach(comparison::compare);
+            var result = of(comparison).after(total);
+            if (!(result instanceof Same same)) {
+                return result;
+            }
+            total = same.counts();
+        }
+        return new Same(total);
     }
 
     private static Conformance of(Comparison comparison) {

@@ -15,7 +15,7 @@ final class RuntimeSources {
 
     private RuntimeSources() {}
 
-    /// As files of a generated project.
+    /// Returns them as files of a generated project. The simulator is a test source.
     static List<GeneratedFile> files() {
         var place = Classpath.runtime();
         try {
@@ -42,7 +42,9 @@ final class RuntimeSources {
     private static GeneratedFile file(Path root, Path file) {
         try {
             var name = root.relativize(file).toString().replace('\\', '/');
-            return new GeneratedFile("src/main/java/" + name, Files.readString(file));
+            var sources =
+                    name.startsWith(PACKAGE + "/simulation/") ? "src/test/java/" : "src/main/java/";
+            return new GeneratedFile(sources + name, Files.readString(file));
         } catch (IOException e) {
             throw new GenerationException("the runtime's sources cannot be read: " + file, e);
         }

@@ -167,6 +167,23 @@ public final class Loader {
                 });
     }
 
+    /// Returns a model's named configurations: the variants that only choose bounds.
+    ///
+    /// @throws LoadException if the model is missing or a variant is unreadable
+    public static List<Variant> configurations(String spec) {
+        List<SourceFile> files =
+                switch (ModelName.of(spec, Library.builtIn())) {
+                    case ModelName.BuiltIn(var entry, var _) -> entry.files().variants();
+                    case ModelName.JavaFile(var path, var _) -> SourceReader.variants(path);
+                    case ModelName.Folder(var path, var _) -> SourceReader.variants(path);
+                    case ModelName.JarFile _ -> List.of();
+                };
+        return files.stream()
+                .map(file -> VariantPatch.read(file).variant())
+                .filter(Variant::isConfiguration)
+                .toList();
+    }
+
     private static Loaded builtIn(Library.Entry entry) {
         var sources = new Sources(() -> entry.files().sources());
         return new Loaded(

@@ -1,0 +1,175 @@
+package dev.ironwright.invariants.internal.generate;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.WalkPlan;
+import dev.ironwright.explorer.WalkReport;
+import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.Monitors;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.generator.Conformance;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Collects the model's steps with which an implementation is compared.
+final class ComparedSteps {
+
+    private static final int DEPTH = 100;
+
+    /// A fixed seed makes every difference reproducible.
+    private static final long SEED = 1;
+
+    private final Report report;
+    private final Model model;
+    private final Map<String, String> server;
+    private final Control control;
+    private final List<Conformance.Reached> reached = new ArrayList<>();
+    private final List<Sentence> notes = new ArrayList<>();
+
+    /// @param server the parameter values of the generated servers
+    ComparedSteps(Report report, Map<String, String> server, Control control) {
+        this.report = report;
+        this.model = report.instance().model();
+        this.server = server;
+        this.control = control;
+        reached.add(new Conformance.Reached(report.instance(), report.cells()));
+    }
+
+    /// Samples the checked bounds and each named configuration with the servers' switches.
+    void addConfigurations(String spec, int walks) {
+        var configurations = new LinkedHashMap<String, Map<String, String>>();
+        configurations.put("the checked bounds", ShippedSettings.checked(report.instance()));
+        try {
+            Loader.configurations(spec)
+                    .forEach(each -> configurations.put(each.name(), each.settings()));
+        } catch (LoadException e) {
+            incomplete("named configurations", String.valueOf(e.getMessage()));
+        }
+        var seen = new HashSet<Record>(Set.of(report.instance().bounds()));
+        var sampled = new ArrayList<String>();
+        configurations.forEach((name, declared) -> {
+            var settings = new LinkedHashMap<>(declared);
+            settings.putAll(ShippedSettings.switches(model, server));
+            try {
+                var instance = within(model, settings).claiming(List.of());
+                if (!control.stopped() && seen.add(instance.bounds())) {
+                    if (walk(instance, walks).verdict() instanceof Verdict.Failed failed) {
+                        incomplete(name, failed.mistake().what());
+                    }
+                    sampled.add(name);
+                }
+            } catch (IllegalArgumentException | MistakeException e) {
+                incomplete(name, String.valueOf(e.getMessage()));
+            }
+        });
+        if (!sampled.isEmpty()) {
+            notes.add(
+                    new Sentence(
+                            Mood.NEUTRAL,
+                            "",
+                            "%s with the servers' switches in each of: %s"
+                                    .formatted(
+                                            Words.count(walks, "random walk"),
+                                            String.join(", ", sampled))));
+        }
+    }
+
+    /// Samples with all of the servers' parameters, and without the search's limits.
+    Verdict addServerWalks(int walks) {
+        var open = new Model(model.type(), model.bounds(), model.actions(), List.of());
+        var settings = ShippedSettings.checked(report.instance());
+        settings.putAll(model.bounds().running());
+        for (var bound : model.bounds().configuration()) {
+            var value = server.get(bound.name());
+            if (value != null) {
+                try {
+                    settings.put(bound.name(), BoundsType.setting(bound.parse(value)));
+                } catch (IllegalArgumentException e) {
+                    incomplete("the server's " + bound.name(), String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        var result = walk(within(open, settings), walks);
+        notes.add(
+                new Sentence(
+                        Mood.NEUTRAL,
+                        "",
+                        "%s with the parameters of a running system · %s"
+                                .formatted(
+                                        Words.count(result.lengths().walks(), "random walk"),
+                                        Words.count(result.lengths().steps(), "step"))));
+        return result.verdict();
+    }
+
+    List<Conformance.Reached> reached() {
+        return List.copyOf(reached);
+    }
+
+    /// Describes what was sampled, and names the actions that no collected step enables.
+    List<Sentence> notes() {
+        var missing = new TreeSet<String>();
+        model.actions().stream()
+                .filter(action -> !model.isOfSearch(action))
+                .forEach(action -> missing.add(action.name()));
+        for (var each : reached) {
+            for (var cell : each.cells()) {
+                if (isEnabled(cell.answer())) {
+                    missing.remove(cell.action().getClass().getSimpleName());
+                }
+            }
+        }
+        var all = new ArrayList<>(notes);
+        if (!missing.isEmpty()) {
+            all.add(
+                    new Sentence(
+                            Mood.CAUTION,
+                            "Never compared: ",
+                            String.join(", ", missing)
+                                    + ". Enable these actions with --set or a named"
+                                    + " configuration."));
+        }
+        return all;
+    }
+
+    private static boolean isEnabled(Outcome<?> outcome) {
+        return outcome instanceof Outcome.OneOf<?>(var moves)
+                ? !moves.isEmpty()
+                : !(outcome instanceof Outcome.Skip<?>);
+    }
+
+    private Instance within(Model source, Map<String, String> settings) {
+        return source.within(settings, Optional.of(report.instance().setup().network()));
+    }
+
+    private void incomplete(String name, String reason) {
+        notes.add(new Sentence(Mood.CAUTION, "Not fully sampled: ", name + ": " + reason));
+    }
+
+    private WalkReport walk(Instance instance, int walks) {
+        var tables = new Tables(instance);
+        var plan = new WalkPlan(SEED, walks, DEPTH, false, WalkPlan.Choice.GUIDED);
+        var result =
+                new RandomWalks(tables, Monitors.of(tables), plan)
+                        .run(control, report.plan().maxTime(), _ -> {});
+        reached.add(new Conformance.Reached(instance, tables.cellValues()));
+        return result;
+    }
+}

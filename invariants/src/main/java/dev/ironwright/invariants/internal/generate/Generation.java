@@ -1,0 +1,110 @@
+package dev.ironwright.invariants.internal.generate;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.generator.Conformance;
+import dev.ironwright.protocols.generator.Evidence;
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.internal.ServerParameters;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.Instance;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Checks a model, compares its implementation with it, and writes the project if they agree.
+///
+/// @param spec the model as named on the command line
+/// @param explicit the bounds that the user set, including any set to their defaults
+/// @param walks the number of random walks with all of the servers' parameters
+public record Generation(
+        String spec,
+        Loaded loaded,
+        Instance instance,
+        Set<String> explicit,
+        Optional<Integer> walks,
+        Output output) {
+
+    private static final int CONFIGURATION_WALKS = 2;
+
+    /// Edited code is more likely to differ from the model, so it gets more walks.
+    private static final int EDITED_CONFIGURATION_WALKS = 20;
+
+    /// Where and how the project is written.
+    ///
+    /// @param keep whether edited files are compared and kept
+    /// @param force whether existing files are replaced
+    /// @param command the equivalent command line, for the project's README
+    public record Output(Path folder, boolean keep, boolean force, String command) {}
+
+    /// Runs the workflow.
+    ///
+    /// @param check checks the instance, including liveness, and displays progress
+    /// @param control cancels the workflow before anything is written
+    public GenerationResult run(Function<Instance, Report> check, Control control) {
+        var project =
+                ServerParameters.withDefaults(
+                        Generator.generate(loaded),
+                        ShippedSettings.carried(loaded, instance, explicit));
+        var edited =
+                output.keep
+                        ? HandWritten.in(output.folder, project.withRuntime())
+                        : HandWritten.NONE;
+        var code = edited.in(project);
+        var report = check.apply(instance);
+        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
+            return GenerationResult.failed(mistake);
+        }
+        if (control.stopped()) {
+            return GenerationResult.cancelled();
+        }
+        var server = ServerParameters.of(code);
+        var steps = new ComparedSteps(report, server, control);
+        steps.addConfigurations(
+                spec, edited.isEmpty() ? CONFIGURATION_WALKS : EDITED_CONFIGURATION_WALKS);
+        if (walks.isPresent()
+                && steps.addServerWalks(walks.get())
+                        instanceof Verdict.Failed(var mistake, var _)) {
+            return GenerationResult.failed(mistake);
+        }
+        var comparison = Conformance.check(loaded, code, steps.reached());
+        if (control.stopped()) {
+            return GenerationResult.cancelled();
+        }
+        var text = new GenerationText(report, steps.notes(), edited);
+        return switch (comparison) {
+            case Conformance.Same(var counts) -> {
+                var evidence =
+                        new Evidence(
+                                output.command,
+                                ShippedSettings.checked(instance),
+                                report.verdict().label(),
+                                report.census().distinct(),
+                                counts.cells());
+                var whole = project.checked(evidence).withRuntime();
+                write(whole, edited);
+                var differences =
+                        project.server().isPresent()
+                                ? ShippedSettings.differences(instance, server)
+                                : List.<String>of();
+                yield text.written(counts, whole.files().size(), output.folder, differences);
+            }
+            case Conformance.Different different -> text.different(different);
+            case Conformance.Uncompilable(var errors) -> text.uncompilable(errors);
+        };
+    }
+
+    private void write(GeneratedProject project, HandWritten edited) {
+        if (output.force) {
+            project.replaceIn(output.folder);
+        } else {
+            project.writeTo(output.folder, edited);
+        }
+    }
+}

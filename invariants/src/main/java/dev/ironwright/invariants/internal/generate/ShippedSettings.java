@@ -1,0 +1,113 @@
+package dev.ironwright.invariants.internal.generate;
+
+import com.google.common.collect.Maps;
+
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Relates the settings of a check to those of the generated servers.
+final class ShippedSettings {
+
+    private ShippedSettings() {}
+
+    static Map<String, String> checked(Instance instance) {
+        return new LinkedHashMap<>(
+                Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting));
+    }
+
+    /// Returns the checked values that become server defaults. A number that a variant chose
+    /// to keep the search small does not replace a `@Running` value.
+    static Map<String, String> carried(Loaded loaded, Instance instance, Set<String> explicit) {
+        var bounds = instance.model().bounds();
+        var variant = loaded.variant().map(Variant::settings).orElse(Map.of());
+        var checked = ModelWords.bounds(instance);
+        var carried = new LinkedHashMap<String, String>();
+        for (var bound : bounds.configuration()) {
+            var name = bound.name();
+            var value = Objects.requireNonNull(checked.get(name));
+            boolean chosen =
+                    explicit.contains(name)
+                            || !value.equals(
+                                    bound.parse(variant.getOrDefault(name, bound.initial())));
+            boolean scaledDown =
+                    value instanceof Number && !bound.running().equals(bound.initial());
+            if (chosen || (variant.containsKey(name) && !scaledDown)) {
+                carried.put(name, ModelWords.setting(value));
+            }
+        }
+        return carried;
+    }
+
+    /// Returns the server values that select other behaviour than the model's defaults:
+    /// everything but numbers, and numbers whose default of zero turns a feature off.
+    static Map<String, String> switches(Model model, Map<String, String> server) {
+        var switches = new LinkedHashMap<String, String>();
+        for (var bound : model.bounds().configuration()) {
+            var value = server.getOrDefault(bound.name(), bound.initial());
+            boolean quantity =
+                    bound.parse(bound.initial()) instanceof Number number
+                            && number.longValue() != 0;
+            if (!quantity && !value.equals(bound.initial())) {
+                switches.put(bound.name(), value);
+            }
+        }
+        return switches;
+    }
+
+    /// Describes each setting that differs between the check and the servers.
+    static List<String> differences(Instance instance, Map<String, String> server) {
+        var lines = new ArrayList<String>();
+        var checked = ModelWords.bounds(instance);
+        for (var bound : instance.model().bounds().configuration()) {
+            var value = Objects.requireNonNull(checked.get(bound.name()));
+            var shipped = server.get(bound.name());
+            if (shipped != null && !isSame(bound, shipped, value)) {
+                lines.add(
+                        "%s=%s (checked: %s)"
+                                .formatted(bound.name(), shipped, ModelWords.setting(value)));
+            }
+        }
+        var generated = instance.model().within(Map.of(), Optional.empty());
+        if (!servers(generated).equals(servers(instance))) {
+            lines.add(
+                    "generated hosts %s (checked: %s)"
+                            .formatted(servers(generated), servers(instance)));
+        }
+        var network = generated.setup().network();
+        if (!network.equals(instance.setup().network())) {
+            lines.add(
+                    "network %s (checked: %s)"
+                            .formatted(network.label(), instance.setup().network().label()));
+        }
+        return lines;
+    }
+
+    private static boolean isSame(BoundsType.Bound bound, String text, Object value) {
+        try {
+            return bound.parse(text).equals(value);
+        } catch (IllegalArgumentException _) {
+            // Servers may use values outside the range that can be checked.
+            return false;
+        }
+    }
+
+    private static List<HostId> servers(Instance instance) {
+        return instance.hosts().stream()
+                .filter(host ->
+                        !instance.setup().isOutside(instance.role(instance.indexOf(host)).state()))
+                .toList();
+    }
+}
