@@ -78,7 +78,7 @@ class RunCommandTest {
                         List.of("run", "lock", "--transport", "udp", "--log", folder.toString()));
         try (var out = launched.process().inputReader()) {
             var line = out.readLine();
-            while (line != null && !line.contains("host2  ")) {
+            while (line != null && (!line.contains("host2  ") || line.contains("epoch=0"))) {
                 line = out.readLine();
             }
             assertTrue(line != null && line.contains("epoch="), line);
