@@ -122,7 +122,26 @@ class WorkersTest {
         assertEquals("violated", Agreement.check(instance, Plan.DEFAULT).verdict().label());
     }
 
+    /// Searches each model to the last level before it exceeds 5,000 states.
     @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void anyNumberOfWorkersFindsTheSameInRandomProtocols(Network network) {
+        var probe =
+                Plan.DEFAULT
+                        .withWorkers(1)
+                        .withDeadlock(false)
+                        .withMaxDepth(7)
+                        .withMaxStates(5_000);
+        for (long seed = 100; seed < 130; seed++) {
+            var instance = large(seed, network);
+            int depth = Agreement.check(instance, probe).census().depth();
+            assertSameFor(instance, Math.max(2, depth - 1));
+        }
+    }
+
+    /// Some of these 150 models exceed 100,000 states at depth 4, so this does not fit into a CI job.
+    @Tag("stress")
     @ParameterizedTest
     @EnumSource
     void anyNumberOfWorkersFindsTheSameInLargerSpaces(Network network) {
