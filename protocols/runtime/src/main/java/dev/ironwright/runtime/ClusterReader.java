@@ -68,12 +68,12 @@ final class ClusterReader {
                 file.entry("cluster").map(Entry::value).orElse(code.protocol()),
                 ordered,
                 parameters,
-                file.entry("data").map(data -> file.resolve(data.value())),
+                file.path("data"),
                 certificates,
                 open,
                 udp,
                 status,
-                file.entry("log").map(log -> file.resolve(log.value())));
+                file.path("log"));
     }
 
     private void take(String key, Entry entry) throws BadConfigurationException {
@@ -143,20 +143,16 @@ final class ClusterReader {
     }
 
     private Optional<Certificates> certificates() throws BadConfigurationException {
-        var certificate = file.entry("tls.certificate");
-        var key = file.entry("tls.key");
-        var authorities = file.entry("tls.authorities");
+        var certificate = file.path("tls.certificate");
+        var key = file.path("tls.key");
+        var authorities = file.path("tls.authorities");
         if (certificate.isEmpty() && key.isEmpty() && authorities.isEmpty()) {
             return Optional.empty();
         }
         if (certificate.isEmpty() || key.isEmpty() || authorities.isEmpty()) {
             throw file.wrong("TLS needs all of tls.certificate, tls.key and tls.authorities");
         }
-        return Optional.of(
-                new Certificates(
-                        file.resolve(certificate.get().value()),
-                        file.resolve(key.get().value()),
-                        file.resolve(authorities.get().value())));
+        return Optional.of(new Certificates(certificate.get(), key.get(), authorities.get()));
     }
 
     /// Whether a key has the one value, and not the other or none.

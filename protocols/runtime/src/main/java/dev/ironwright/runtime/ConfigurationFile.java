@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A text file of lines `key = value`. Lines that begin with `#` are for people.
 ///
@@ -19,6 +21,8 @@ import java.util.Optional;
 final class ConfigurationFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
 
     private final Path file;
     private final Map<String, Entry> entries;
@@ -79,8 +83,51 @@ final class ConfigurationFile {
         return Optional.ofNullable(entries.get(key));
     }
 
-    /// Takes a path as seen from the folder of this file.
-    Path resolve(String path) {
+    /// Returns the path that a key names, relative to this file. The value may be quoted, start
+    /// with `~/`, or end with a comment. A path that exists under the literal value is still used.
+    Optional<Path> path(String key) throws BadConfigurationException {
+        var entry = entries.get(key);
+        if (entry == null) {
+            return Optional.empty();
+        }
+        var literal = existing(entry.value);
+        var text = interpret(entry.value);
+        if (literal.isPresent()) {
+            var other =
+                    existing(text).filter(path -> !text.isEmpty() && !path.equals(literal.get()));
+            if (other.isPresent()) {
+                throw wrong(
+                        entry.line,
+                        "%s is ambiguous: both %s and %s exist. Move the unused one away."
+                                .formatted(key, literal.get(), other.get()));
+            }
+            return literal;
+        }
+        if (text.isEmpty() || "\"'~".indexOf(text.charAt(0)) >= 0) {
+            throw wrong(
+                    entry.line,
+                    "invalid path: %s. Write PATH, \"PATH\" or ~/PATH.".formatted(entry.value));
+        }
+        return Optional.of(resolve(text));
+    }
+
+    private static String interpret(String value) {
+        var quoted = QUOTED.matcher(value);
+        var text = quoted.matches() ? quoted.group(2) : value.replaceFirst("(^|\\s+)#.*", "");
+        return text.matches("~([/\\\\].*)?")
+                ? System.getProperty("user.home") + text.substring(1)
+                : text;
+    }
+
+    private Optional<Path> existing(String path) {
+        try {
+            return Optional.of(resolve(path)).filter(Files::exists);
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Path resolve(String path) {
         return file.toAbsolutePath().resolveSibling(path).normalize();
     }
 

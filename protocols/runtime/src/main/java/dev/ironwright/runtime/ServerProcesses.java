@@ -98,12 +98,12 @@ public final class ServerProcesses implements AutoCloseable {
         var lines = new ArrayList<String>();
         lines.add("status = " + (port + hosts));
         if (setting.onDisk()) {
-            lines.add("data = " + folder.resolve("data").toAbsolutePath());
+            lines.add("data = \"%s\"".formatted(folder.resolve("data").toAbsolutePath()));
         }
         if (setting.udp()) {
             lines.add("transport = udp");
         }
-        setting.log().ifPresent(log -> lines.add("log = " + log.toAbsolutePath()));
+        setting.log().ifPresent(log -> lines.add("log = \"%s\"".formatted(log.toAbsolutePath())));
         for (var role : code.serverRoles()) {
             for (int index = 0; index < setting.servers().getOrDefault(role, 0); index++) {
                 lines.add("host.%s%d = 127.0.0.1:%d".formatted(role, index, port++));

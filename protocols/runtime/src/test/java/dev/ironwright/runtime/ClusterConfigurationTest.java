@@ -38,6 +38,31 @@ final class ClusterConfigurationTest {
                 folder.resolve("cluster.conf") + ":2: out of range: others=7", wrong.getMessage());
     }
 
+    private Path data(String value) throws Exception {
+        return read("host.replica0 = 127.0.0.1:7400\nset.others = 0\ndata = " + value)
+                .data()
+                .orElseThrow();
+    }
+
+    @Test
+    void aPathMayHaveQuotesACommentOrAHomePrefix() throws Exception {
+        assertEquals(folder.resolve("data"), data("data  # fast disk"));
+        assertEquals(folder.resolve("disk #2"), data("\"disk #2\" # fast"));
+        assertEquals(folder.resolve("a#b"), data("a#b"));
+        assertEquals(Path.of(System.getProperty("user.home"), "data"), data("'~/data'"));
+        for (var value : List.of("# none", "\"open", "~other/data")) {
+            assertThrows(BadConfigurationException.class, () -> data(value), value);
+        }
+    }
+
+    @Test
+    void aDirectoryWithTheLiteralNameIsStillFound() throws Exception {
+        var literal = Files.createDirectory(folder.resolve("data # note"));
+        assertEquals(literal, data("data # note"));
+        Files.createDirectory(folder.resolve("data"));
+        assertThrows(BadConfigurationException.class, () -> data("data # note"));
+    }
+
     @Test
     void readsWhatAnyEditorWrites() throws Exception {
         var configuration =

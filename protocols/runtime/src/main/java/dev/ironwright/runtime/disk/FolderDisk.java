@@ -27,7 +27,7 @@ public final class FolderDisk implements Disk {
     ///
     /// @throws IOException when another process uses the folder
     public static FolderDisk open(Path folder) throws IOException {
-        Files.createDirectories(folder);
+        createDurably(folder.toAbsolutePath());
         var lock =
                 FileChannel.open(
                         folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -92,9 +92,23 @@ public final class FolderDisk implements Disk {
         Files.deleteIfExists(folder.resolve(name));
     }
 
-    /// Windows does not let a folder be opened; it keeps names by itself.
     @Override
     public void forceNames() throws IOException {
+        sync(folder);
+    }
+
+    /// A new directory survives a power failure only if its parent is synced.
+    private static void createDurably(Path folder) throws IOException {
+        var parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            createDurably(parent);
+            Files.createDirectories(folder);
+            sync(parent);
+        }
+    }
+
+    /// Does nothing on Windows, where a directory cannot be opened.
+    private static void sync(Path folder) throws IOException {
         if (System.getProperty("os.name", "").startsWith("Windows")) {
             return;
         }

@@ -74,10 +74,12 @@ final class FrameFile {
         return sum(number, payload) == file.getInt(at + 16) ? payload : null;
     }
 
-    /// True when a sound frame of this number lies somewhere behind a place.
+    /// Returns true if a valid frame with this number or a higher one starts at or after an offset.
+    /// One bad sector can destroy many consecutive frames.
     static boolean isFollowed(ByteBuffer file, int at, long number) {
         for (int next = at; next <= file.limit() - FRAME_HEADER; next++) {
-            if (payload(file, next, number) != null) {
+            long found = file.getLong(next + 8);
+            if (found >= number && payload(file, next, found) != null) {
                 return true;
             }
         }

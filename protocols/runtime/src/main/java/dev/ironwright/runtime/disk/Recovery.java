@@ -125,6 +125,7 @@ final class Recovery {
                 if (!last || FrameFile.isFollowed(file, at, number + 1)) {
                     throw damaged(name, at, "a frame is not what was written");
                 }
+                preserveTail(name, file.slice(at, file.limit() - at));
                 disk.cut(name, at);
                 break;
             }
@@ -136,6 +137,21 @@ final class Recovery {
             number++;
         }
         bytes += at;
+    }
+
+    /// Saves the bytes that recovery discards, because damage to the last frames of a journal looks
+    /// like a torn write.
+    private void preserveTail(String name, ByteBuffer tail) throws IOException {
+        while (tail.hasRemaining() && tail.get(tail.limit() - 1) == 0) {
+            tail.limit(tail.limit() - 1);
+        }
+        if (tail.hasRemaining()) {
+            try (var copy = disk.create(name + ".torn")) {
+                copy.write(tail);
+                copy.force();
+            }
+            disk.forceNames();
+        }
     }
 
     private IOException damaged(String name, int at, String fault) {

@@ -1,5 +1,6 @@
 package dev.ironwright.runtime.disk;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -78,6 +82,7 @@ class DiskJournalTest {
         Files.write(journal(1), Arrays.copyOf(file, file.length - 2));
         assertEquals(List.of("one", "two"), kept());
         write("four");
+        assertTrue(Files.readString(Path.of(journal(1) + ".torn"), ISO_8859_1).endsWith("thr"));
         assertEquals(List.of("one", "two", "four"), kept());
     }
 
@@ -102,6 +107,23 @@ class DiskJournalTest {
         assertTrue(
                 refusal.getMessage().contains(journal(1) + " byte=" + (two - 20)),
                 refusal.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 512})
+    void damageAtAnyOffsetBeforeTheLastFrameIsRejectedAndLeftInPlace(int length)
+            throws IOException {
+        write(Collections.nCopies(40, "entry").toArray(String[]::new));
+        var intact = Files.readAllBytes(journal(1));
+        int lastFrame = intact.length - FrameFile.frameBytes("entry".length());
+        for (int offset = 0; offset + length <= lastFrame; offset++) {
+            var damaged = intact.clone();
+            Arrays.fill(damaged, offset, offset + length, (byte) 0);
+            damaged[offset] = (byte) ~intact[offset];
+            Files.write(journal(1), damaged);
+            assertThrows(IOException.class, this::kept, "offset=" + offset);
+            assertArrayEquals(damaged, Files.readAllBytes(journal(1)));
+        }
     }
 
     @Test
