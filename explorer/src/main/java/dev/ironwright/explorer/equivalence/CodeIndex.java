@@ -12,12 +12,19 @@ import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LocalVariable;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
@@ -233,17 +240,56 @@ final class CodeIndex {
         return body.method.methodTypeSymbol().parameterList().stream().anyMatch(ClassDesc::isArray);
     }
 
-    /// Returns true if the model calls `toString` on a class, which exposes all of its fields.
+    /// Returns true if the model converts a class to text, which exposes all of its fields.
     boolean prints(Class<?> type) {
         var symbol = ClassDesc.of(type.getName());
-        return calls.get("toString()Ljava/lang/String;").stream()
-                .anyMatch(site ->
-                        switch (site.element()) {
-                            case InvokeInstruction call -> call.owner().asSymbol().equals(symbol);
-                            case InvokeDynamicInstruction function ->
-                                    functionType(function).parameterList().contains(symbol);
+        return calls.get("valueOf(Ljava/lang/Object;)Ljava/lang/String;").stream()
+                        .anyMatch(site -> takes(site, symbol) && !isMessage(site))
+                || calls.get("toString()Ljava/lang/String;").stream()
+                        .anyMatch(site ->
+                                switch (site.element()) {
+                                    case InvokeInstruction call ->
+                                            call.owner().asSymbol().equals(symbol);
+                                    case InvokeDynamicInstruction function ->
+                                            functionType(function).parameterList().contains(symbol);
+                                    default -> false;
+                                });
+    }
+
+    /// Returns true if the last operand of an instruction is declared with this type.
+    private static boolean takes(Site site, ClassDesc type) {
+        return site.body.code.subList(0, site.index).reversed().stream()
+                .filter(Instruction.class::isInstance)
+                .limit(1)
+                .anyMatch(producer ->
+                        switch (producer) {
+                            case FieldInstruction field -> field.typeSymbol().equals(type);
+                            case InvokeInstruction call ->
+                                    call.typeSymbol().returnType().equals(type);
+                            case LoadInstruction load ->
+                                    site.body.code.stream()
+                                            .anyMatch(it ->
+                                                    it instanceof LocalVariable local
+                                                            && local.slot() == load.slot()
+                                                            && local.typeSymbol().equals(type));
                             default -> false;
                         });
+    }
+
+    /// Returns true if the expression ends as the reason of a `skip`, or in an exception.
+    private static boolean isMessage(Site site) {
+        for (var next : site.body.code.subList(site.index, site.body.code.size())) {
+            if (next instanceof ThrowInstruction
+                    || next instanceof InvokeInstruction call && call.name().equalsString("skip")) {
+                return true;
+            }
+            if (next instanceof StoreInstruction
+                    || next instanceof BranchInstruction
+                    || next instanceof ReturnInstruction) {
+                return false;
+            }
+        }
+        return false;
     }
 
     boolean contains(String className) {

@@ -76,13 +76,16 @@ record WellFormed(Setup setup) {
     }
 
     private void checkCrashes(Model model, Faults.Crashes<?> crashes) {
-        var same = setup.faults().crashes().stream().filter(c -> c.state() == crashes.state());
-        if (same.count() > 1 || roles().noneMatch(crashes.state()::equals)) {
+        var same =
+                setup.faults().crashes().stream().filter(c -> c.state() == crashes.state()).count();
+        if (same > 1 || roles().noneMatch(crashes.state()::equals)) {
             throw Mistake.malformed(
                     model.type(),
                     "what survives a crash is said once for a role: state=%s available=%s"
                             .formatted(crashes.state().getSimpleName(), names(roles())),
-                    "Give `crashes` the state with which the setup declares a role.");
+                    same > 1
+                            ? "Remove one of the calls, or list both outcomes with `crashesOneOf`."
+                            : "Give `crashes` the state with which the setup declares a role.");
         }
     }
 

@@ -55,9 +55,10 @@ final class ModelFiles {
         project.stream().filter(file -> tree.inherits(file, PROTOCOLS)).forEach(protocols::add);
         var candidates = new ArrayList<>(project.stream().filter(this::isCandidate).toList());
         addParts(candidates);
-        for (var file : tree.siblings()) {
-            boolean suspect = candidates.contains(file) || !file.hasBalancedBraces();
-            if (suspect && !isSelected(file) && !protocols.contains(file)) {
+        for (var file : project) {
+            if (!isSelected(file)
+                    && !protocols.contains(file)
+                    && deservesWarning(file, candidates.contains(file))) {
                 warnAboutUnrelated(file);
             }
         }
@@ -70,6 +71,12 @@ final class ModelFiles {
                                 "it declares another protocol; move claims about this one to a file"
                                         + " of their own"));
         warnings.addAll(tree.warnings());
+    }
+
+    private boolean deservesWarning(SourceOutline file, boolean candidate) {
+        return tree.siblings().contains(file)
+                ? candidate || SourcePath.hasSyntaxError(file.file())
+                : candidate && protocols.stream().allMatch(this::isSelected);
     }
 
     private static Set<String> kinds(Class<?>... types) {
@@ -133,8 +140,18 @@ final class ModelFiles {
         return tree.inherits(file, PARTS)
                 || file.types().stream()
                         .anyMatch(type ->
-                                !type.supertypes().isEmpty()
-                                        && !Collections.disjoint(type.components(), VIEWS));
+                                (!type.supertypes().isEmpty() || file.names().contains("holds"))
+                                        && !Collections.disjoint(type.components(), VIEWS))
+                || mayHideParts(file);
+    }
+
+    /// After a syntax error, the declarations in the outline cannot be trusted.
+    private boolean mayHideParts(SourceOutline file) {
+        boolean namesPart =
+                file.names().stream()
+                        .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                        .anyMatch(name -> PARTS.contains(name) || VIEWS.contains(name));
+        return namesPart && !isSelected(file) && SourcePath.hasSyntaxError(file.file());
     }
 
     /// Whether a top-level record in the file ranges over this model's states.

@@ -1,16 +1,21 @@
 package dev.ironwright.protocols.loader;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The declarations and names in a Java file. They are read from its tokens, so that a file with
 /// syntax errors has an outline too.
 final class SourceOutline {
 
     private static final Set<String> DECLARING = Set.of("class", "interface", "enum", "record");
+
+    private static final Pattern UNCLOSED_COMMENT =
+            Pattern.compile("/\\*(?=(?>.*?(?=/\\*|\\*/))/\\*)", Pattern.DOTALL);
 
     /// A declared type.
     ///
@@ -24,10 +29,16 @@ final class SourceOutline {
     private final Set<String> names = new LinkedHashSet<>();
     private String packageName = "";
     private int depth;
+    private final boolean balanced;
 
     SourceOutline(SourceFile file) {
         this.file = file;
         var tokens = tokens(file.text());
+        balanced = Collections.frequency(tokens, "{") == Collections.frequency(tokens, "}");
+        if (!balanced) {
+            // An unclosed comment may extend to the end of a later one and hide a declaration.
+            tokens = tokens(UNCLOSED_COMMENT.matcher(file.text()).replaceAll(" "));
+        }
         for (int i = 0; i < tokens.size(); i++) {
             var token = tokens.get(i);
             var next = i + 1 < tokens.size() ? tokens.get(i + 1) : ";";
@@ -78,7 +89,7 @@ final class SourceOutline {
     }
 
     boolean hasBalancedBraces() {
-        return depth == 0;
+        return balanced;
     }
 
     private Type type(String name, List<String> header) {
@@ -160,7 +171,7 @@ final class SourceOutline {
             }
             return end;
         }
-        return Character.isWhitespace(first) ? at + 1 : at;
+        return Character.isWhitespace(first) || Character.isSpaceChar(first) ? at + 1 : at;
     }
 
     private static int endOfLiteral(String text, int at, String quote) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import javax.tools.DiagnosticCollector;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -61,6 +62,28 @@ final class SourcePath extends ForwardingJavaFileManager<StandardJavaFileManager
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// Returns true if the compiler's parser rejects the file.
+    static boolean hasSyntaxError(SourceFile file) {
+        var found = new DiagnosticCollector<JavaFileObject>();
+        var unit = SimpleJavaFileObject.forSource(Path.of(file.name()).toUri(), file.text());
+        try {
+            ((JavacTask)
+                            MemoryCompiler.compiler()
+                                    .getTask(
+                                            Writer.nullWriter(),
+                                            null,
+                                            found,
+                                            OPTIONS,
+                                            null,
+                                            List.of(unit)))
+                    .parse();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return found.getDiagnostics().stream()
+                .anyMatch(it -> it.getKind() == javax.tools.Diagnostic.Kind.ERROR);
     }
 
     /// A compiler task for these files that discards its diagnostics.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.MistakeException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,9 @@ class ProjectLoadingTest {
                 "true>\"true",
                 "Invariant>Invarient",
                 "a)>a",
+                "implements>implement",
+                "record>recrod",
+                " >\u00a0",
                 "true>Gone.x()",
                 "record>/* record"
             })
@@ -120,6 +124,38 @@ class ProjectLoadingTest {
             assertEquals(file, thrown.diagnostics().getFirst().file());
             Files.delete(Path.of(file));
         }
+    }
+
+    @Test
+    void aClaimInsideAnUnclosedCommentIsAnError() throws IOException {
+        source(
+                "main",
+                "toys",
+                "Small",
+                "/** Small.\n" + SMALL.replace("public", "/** True. */ public"));
+        var model = toy();
+        assertThrows(LoadException.class, () -> Loader.load(model));
+    }
+
+    @Test
+    void aClaimWithoutItsInterfaceIsAnError() throws IOException {
+        source("main", "toys", "Small", SMALL.replace("implements Invariant", ""));
+        var model = toy();
+        assertThrows(MistakeException.class, () -> Loader.load(model));
+    }
+
+    @Test
+    void brokenSiblingsAndUnattachedClaimsAreWarnings() throws IOException {
+        var note = source("main", "toys", "Note", "class Note { int x = ; }");
+        var claim =
+                source(
+                        "main",
+                        "checks",
+                        "Small",
+                        SMALL.replace("At<Toy.Host>", "Packets<Message>"));
+        assertEquals(
+                List.of(note, claim),
+                Loader.load(toy()).warnings().stream().map(Diagnostic::file).toList());
     }
 
     @Test
