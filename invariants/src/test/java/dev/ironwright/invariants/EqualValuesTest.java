@@ -90,6 +90,7 @@ class EqualValuesTest {
                     Id | b ? new Id(1) : Id.ONE | v == Id.ONE
                     Id | b ? new Id(2) : Ids.TWO | v == Ids.TWO
                     Set<Integer> | ImmutableSet.copyOf(list) | ascends(v, new int[1])
+                    Entry | new Entry(1, list.get(0)) | node.state().toString().contains("extra=1")
                     Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.stream().allMatch(x -> ("" + x).contains("1, 2"))
                     Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.get().toString().contains("1, 2")
                     """)

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.attribute.SignatureAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -240,9 +242,32 @@ final class CodeIndex {
         return body.method.methodTypeSymbol().parameterList().stream().anyMatch(ClassDesc::isArray);
     }
 
-    /// Returns true if the model converts a class to text, which exposes all of its fields.
+    /// Returns true if the model converts a class, or one that contains it, to text.
     boolean prints(Class<?> type) {
-        var symbol = ClassDesc.of(type.getName());
+        return printsContainerOf(internalName(type), new HashSet<>());
+    }
+
+    private boolean printsContainerOf(String type, Set<String> seen) {
+        return seen.add(type)
+                && (printsDirectly(ClassDesc.ofInternalName(type))
+                        || classes.entrySet().stream()
+                                .anyMatch(it ->
+                                        hasFieldOf(it.getValue(), type)
+                                                && printsContainerOf(it.getKey(), seen)));
+    }
+
+    private static boolean hasFieldOf(ClassModel owner, String type) {
+        return owner.fields().stream()
+                .filter(field -> !field.flags().has(AccessFlag.STATIC))
+                .map(field ->
+                        field.findAttribute(Attributes.signature())
+                                .map(SignatureAttribute::signature)
+                                .orElse(field.fieldType())
+                                .stringValue())
+                .anyMatch(it -> it.contains("L" + type + ";") || it.contains("L" + type + "<"));
+    }
+
+    private boolean printsDirectly(ClassDesc symbol) {
         return calls.get("valueOf(Ljava/lang/Object;)Ljava/lang/String;").stream()
                         .anyMatch(site -> takes(site, symbol) && !isMessage(site))
                 || calls.get("toString()Ljava/lang/String;").stream()
