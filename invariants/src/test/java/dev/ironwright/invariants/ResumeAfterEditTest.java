@@ -142,7 +142,7 @@ class ResumeAfterEditTest {
                         MODEL.replace(
                                 "record Seen(int n) {}",
                                 "record Seen(int n) {} static final int N ="
-                                    + " Integer.getInteger(\"n\", 0);"));
+                                        + " Integer.getInteger(\"n\", 0);"));
         assertTrue(Subject.needsRecheck(Subject.of(external, PLAN), Subject.of(external, PLAN)));
     }
 

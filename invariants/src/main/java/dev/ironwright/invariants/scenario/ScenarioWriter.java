@@ -8,6 +8,7 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
@@ -118,9 +119,14 @@ final class ScenarioWriter {
 
     /// The network, where it is not the protocol's own.
     static Optional<Network> network(Instance instance) {
-        var own = instance.model().within(all(instance), Optional.empty()).setup().network();
         var network = instance.setup().network();
-        return network == own ? Optional.empty() : Optional.of(network);
+        try {
+            var own = instance.model().within(all(instance), Optional.empty()).setup().network();
+            return network == own ? Optional.empty() : Optional.of(network);
+        } catch (MistakeException _) {
+            // Some settings, such as a capacity, are valid only on the network that was chosen.
+            return Optional.of(network);
+        }
     }
 
     private static Map<String, String> all(Instance instance) {

@@ -104,7 +104,7 @@ class ReplayTest {
                     reaches Empty                         | there is no such goal: goal=Empty
                     violates NotTooHeavy                  | it holds
                     violates Nothing                      | there is no such claim: claim=Nothing
-                    stuck                                 | 7 steps are enabled
+                    stuck                                 | 6 steps are enabled
                     final                                 | the protocol does not call this state final
                     """)
     void aFailedAssertionSaysWhatWasFound(String check, String found) {

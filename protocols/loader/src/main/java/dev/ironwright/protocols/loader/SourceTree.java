@@ -295,7 +295,7 @@ final class SourceTree {
                         Diagnostic.of(
                                 name,
                                 "this file cannot be read, so it was not searched for actions and"
-                                    + " claims; check its permissions"));
+                                        + " claims; check its permissions"));
                 return Optional.empty();
             }
         }
