@@ -153,19 +153,7 @@ public final class Images {
             case IMAGE_SLOT -> computeSlot(slot);
             case IMAGE -> compute(slot, id);
             case IMAGE_MESSAGE -> message(tables.channelAt(slot), id);
-            case INITIAL,
-                    OWN,
-                    CHANNEL,
-                    INBOX,
-                    PAIR,
-                    SHARING,
-                    ALONE,
-                    SENT,
-                    GHOST,
-                    SEEN,
-                    FOLDED,
-                    LIKENESS ->
-                    throw new IllegalArgumentException("no image: " + question);
+            default -> throw new IllegalArgumentException("no image: " + question);
         }
     }
 
