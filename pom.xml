@@ -40,6 +40,10 @@
     <module>protocols/mutator</module>
     <module>explorer</module>
     <module>invariants</module>
+    <module>invariants/induction</module>
+    <module>invariants/reports</module>
+    <module>invariants/diagrams</module>
+    <module>invariants/operations</module>
     <module>invariants/junit</module>
     <module>samples</module>
     <module>explorer/benchmarks</module>
@@ -130,6 +134,26 @@
       <dependency>
         <groupId>dev.ironwright</groupId>
         <artifactId>ironwright-invariants</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-induction</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-diagrams</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,11 +13,7 @@
 
   <artifactId>ironwright-invariants</artifactId>
   <name>Ironwright invariants</name>
-  <description>Decides the claims of a protocol: invariants, liveness and induction</description>
-
-  <properties>
-    <fonts.roboto.version>2.137</fonts.roboto.version>
-  </properties>
+  <description>Checks the safety and liveness claims of a protocol</description>
 
   <dependencies>
     <dependency>
@@ -28,55 +24,14 @@
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-loader</artifactId>
     </dependency>
+    <!-- Released versions provide the mutator API through this artifact. -->
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-mutator</artifactId>
     </dependency>
     <dependency>
-      <!-- Optional, so that projects that only check models do not get the server runtime. -->
-      <groupId>dev.ironwright</groupId>
-      <artifactId>ironwright-generator</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-explorer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.choco-solver</groupId>
-      <artifactId>choco-solver</artifactId>
-    </dependency>
-    <!-- Places the nodes, lines and labels of graphs. -->
-    <dependency>
-      <groupId>org.eclipse.elk</groupId>
-      <artifactId>org.eclipse.elk.alg.layered</artifactId>
-    </dependency>
-    <!-- What it needs at run time and does not say. -->
-    <dependency>
-      <groupId>org.eclipse.xtext</groupId>
-      <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- Writes drawings as PDF. -->
-    <dependency>
-      <groupId>org.apache.pdfbox</groupId>
-      <artifactId>pdfbox</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.rototor.pdfbox</groupId>
-      <artifactId>graphics2d</artifactId>
-    </dependency>
-    <!-- A font for pictures alone, under the Apache License 2.0. -->
-    <dependency>
-      <groupId>com.formdev</groupId>
-      <artifactId>flatlaf-fonts-roboto</artifactId>
-      <version>${fonts.roboto.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>com.formdev</groupId>
-          <artifactId>flatlaf</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>

@@ -52,6 +52,14 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-diagrams</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-samples</artifactId>
     </dependency>
     <dependency>

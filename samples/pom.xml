@@ -22,7 +22,13 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
-      <artifactId>ironwright-invariants</artifactId>
+      <artifactId>ironwright-induction</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-diagrams</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>

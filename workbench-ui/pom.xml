@@ -54,6 +54,14 @@
       <artifactId>ironwright-invariants</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-diagrams</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-operations</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjfx</groupId>
       <artifactId>javafx-base</artifactId>
     </dependency>

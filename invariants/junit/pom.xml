@@ -36,29 +36,10 @@
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-invariants</artifactId>
-      <!-- Checks need no constraint solver and draw nothing. -->
-      <exclusions>
-        <exclusion>
-          <groupId>org.choco-solver</groupId>
-          <artifactId>choco-solver</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.eclipse.elk</groupId>
-          <artifactId>org.eclipse.elk.alg.layered</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.apache.pdfbox</groupId>
-          <artifactId>pdfbox</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>de.rototor.pdfbox</groupId>
-          <artifactId>graphics2d</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.formdev</groupId>
-          <artifactId>flatlaf-fonts-roboto</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-reports</artifactId>
     </dependency>
     <!-- Whoever writes tests has JUnit, in a version of their own. -->
     <dependency>

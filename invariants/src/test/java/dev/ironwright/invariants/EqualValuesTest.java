@@ -9,7 +9,6 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
@@ -95,7 +94,7 @@ class EqualValuesTest {
                     Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.get().toString().contains("1, 2")
                     """)
     void anObservedDifferenceIsExplored(String type, String value, String claim) {
-        assertEquals("violated:Holds", Expectation.found(check(type, value, claim).verdict()));
+        assertEquals("violated:Holds", label(check(type, value, claim).verdict()));
     }
 
     @ParameterizedTest
@@ -112,7 +111,7 @@ class EqualValuesTest {
                     """)
     void anUnobservedDifferenceAddsNoStates(String type, String value, String claim) {
         var report = check(type, value, claim);
-        assertEquals("holds", Expectation.found(report.verdict()));
+        assertEquals("holds", label(report.verdict()));
         assertEquals(3, report.census().distinct());
     }
 
@@ -125,14 +124,14 @@ class EqualValuesTest {
     })
     void examplesHaveTheirVerdicts(String name, String verdict) throws IOException {
         var file = Path.of("src/test/resources/models/values", name + ".java");
-        assertEquals(verdict, Expectation.found(check(name, Files.readString(file)).verdict()));
+        assertEquals(verdict, label(check(name, Files.readString(file)).verdict()));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void aConstantKeepsItsIdentityOnACluster(int seed) {
         var report = checkOnCluster(source("Id", "b ? Id.ONE : Ids.TWO", "v != Ids.TWO"), seed);
-        assertEquals("violated:Holds", Expectation.found(report.verdict()));
+        assertEquals("violated:Holds", label(report.verdict()));
     }
 
     /// The second order appears only in states whose fingerprints are already known.
@@ -171,5 +170,11 @@ class EqualValuesTest {
 
     private static Report check(String name, String source) {
         return Agreement.check(instance(name, source), Plan.DEFAULT.withWorkers(1));
+    }
+
+    private static String label(Verdict verdict) {
+        return verdict instanceof Verdict.Violated violated
+                ? "violated:" + violated.property()
+                : verdict.label();
     }
 }

@@ -12,7 +12,7 @@ class VersionTest {
 
     @Test
     void theVersionIsThatOfTheBuild() throws IOException {
-        var pom = Files.readString(Path.of("..", "pom.xml"));
+        var pom = Files.readString(Path.of("..", "..", "pom.xml"));
         assertTrue(pom.contains("<version>" + Version.MAVEN + "</version>"));
     }
 }
