@@ -107,6 +107,51 @@ class EdgeTest {
         }
     }
 
+    /// Lists one initial state twice. The state is pruned, and violates the invariant.
+    static final class RepeatedStart implements Protocol<RepeatedStart.Bounds> {
+        record Bounds() {}
+
+        record Counter(int n) {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            var start = Outcome.to(new Counter(1));
+            return new Setup()
+                    .hosts(
+                            Counter.class,
+                            1,
+                            _ -> Outcome.oneOf(List.of(Outcome.to(new Counter(0)), start, start)));
+        }
+
+        record Stay() implements HostAction<Counter> {
+            @Override
+            public Outcome<Counter> step(Counter self, Local at) {
+                return to(self);
+            }
+        }
+
+        record Horizon(At<Counter> counter) implements Constraint {
+            @Override
+            public boolean holds() {
+                return counter.state().n == 0;
+            }
+        }
+
+        record Zero(At<Counter> counter) implements Invariant {
+            @Override
+            public boolean holds() {
+                return counter.state().n == 0;
+            }
+        }
+    }
+
+    @Test
+    void aRepeatedInitialStateThatIsPrunedCanViolateAnInvariant() {
+        var report = check(instance(RepeatedStart.class, Map.of()), Plan.DEFAULT);
+        assertEquals(
+                1, assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());
+    }
+
     private static Instance instance(Class<?> protocol, Map<String, String> settings) {
         return Model.of(protocol).within(settings, Optional.empty());
     }

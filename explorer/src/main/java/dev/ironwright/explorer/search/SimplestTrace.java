@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,7 +34,7 @@ final class SimplestTrace {
                     .thenComparingInt(Link::faults)
                     .thenComparingLong(SimplestTrace::before)
                     .thenComparingInt(SimplestTrace::lastBefore)
-                    .thenComparing(link -> String.valueOf(link.event().step()));
+                    .thenComparing(link -> link.by == null ? "" : link.by.step().toString());
 
     private final Tables tables;
     private final Monitor monitor;
@@ -74,12 +73,7 @@ final class SimplestTrace {
     /// @param from the way to the state before; null where the way begins
     /// @param last the host that acted last, or -1
     private record Link(
-            int cost, int faults, int last, @Nullable Link from, Place to, @Nullable Event by) {
-
-        Event event() {
-            return Objects.requireNonNull(by);
-        }
-    }
+            int cost, int faults, int last, @Nullable Link from, Place to, @Nullable Event by) {}
 
     private static long before(Link link) {
         return link.from == null ? 0 : link.from.to.fingerprint;
