@@ -43,6 +43,11 @@ public record LevelFiles(Path folder) {
                 folder.resolveSibling(folder.endsWith(PRIMARY) ? ALTERNATE : PRIMARY));
     }
 
+    /// Returns whether the folder of the level files exists.
+    public boolean exist() {
+        return Files.isDirectory(folder);
+    }
+
     private ChecksummedFile file(int level, String name) {
         return new ChecksummedFile(folder, String.format(Locale.ROOT, "%05d/%s", level, name));
     }

@@ -3,91 +3,97 @@ package dev.ironwright.launcher.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.Resources;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
-/// What programs use stays: every public class of the language, of `explorer` and of `invariants` that
-/// was released is there, with all of its members.
-///
-/// `released-api.txt` names each class, and after it its public members, indented. New ones need not be
-/// there before they are released.
-class PublicApiTest {
-
-    private static final String RELEASED = "released-api.txt";
+/// Checks the public API against `released-api.txt`, the baseline that [ApiSignatures] printed
+/// for the latest release. This class is public so that its nested examples count as API.
+public class PublicApiTest {
+    @Test
+    void theReleasedApiIsCompatible() throws IOException {
+        var breaks = new ArrayList<String>();
+        released()
+                .forEach((name, facts) -> {
+                    try {
+                        ApiSignatures.breaks(facts, ApiSignatures.load(name))
+                                .forEach(it -> breaks.add(name + " " + it));
+                    } catch (ClassNotFoundException _) {
+                        breaks.add(name + " was removed");
+                    }
+                });
+        assertEquals("", String.join("\n", breaks), "Keep released names as deprecated forwarders");
+    }
 
     @Test
-    void everythingThatWasReleasedIsThere() {
-        var missing = new ArrayList<String>();
-        Set<String> there = Set.of();
-        var type = "";
-        for (var line : released()) {
-            if (!line.startsWith(" ")) {
-                type = line;
-                there = members(type);
-                if (there.isEmpty()) {
-                    missing.add(type);
-                }
-            } else if (!there.isEmpty() && !there.contains(line.strip())) {
-                missing.add(type + " " + line.strip());
+    void theBaselineCoversEveryPublicModule() throws IOException {
+        var types = released().keySet();
+        for (var name :
+                List.of(
+                        "protocols.Protocol",
+                        "protocols.loader.Loader",
+                        "junit.ProtocolCheck",
+                        "runtime.Server",
+                        "explorer.Plan",
+                        "invariants.Checker",
+                        "explorer.search.Monitor")) {
+            assertTrue(types.contains("dev.ironwright." + name), name);
+        }
+        assertTrue(types.size() > 200);
+    }
+
+    public interface Original {
+        List<String> names();
+
+        default void close() {}
+    }
+
+    public interface Extended extends Original {
+        default void open() {}
+    }
+
+    public interface Stricter extends Original {
+        void open();
+    }
+
+    public interface Changed {
+        List<Integer> names();
+
+        static void close() {}
+    }
+
+    @Test
+    void onlyIncompatibleChangesAreReported() {
+        var original = ApiSignatures.facts(Original.class);
+        assertEquals(List.of(), ApiSignatures.breaks(original, Extended.class));
+        assertEquals(
+                List.of("added: abstract open()"), ApiSignatures.breaks(original, Stricter.class));
+        assertEquals(
+                List.of("removed: close(): void", "removed: names(): List<String>"),
+                ApiSignatures.breaks(original, Changed.class));
+    }
+
+    private static Map<String, Set<String>> released() throws IOException {
+        var file = Resources.getResource(PublicApiTest.class, "released-api.txt");
+        var api = new TreeMap<String, Set<String>>();
+        var facts = new TreeSet<String>();
+        for (var line : Resources.readLines(file, StandardCharsets.UTF_8)) {
+            if (line.startsWith(" ")) {
+                facts.add(line.strip());
+            } else {
+                facts = new TreeSet<>();
+                api.put(line, facts);
             }
         }
-        assertEquals(
-                List.of(),
-                missing,
-                "keep it, as a deprecated forwarder where there is a better name");
-    }
-
-    @Test
-    void theListIsNoEmptyOne() {
-        assertTrue(released().stream().filter(line -> !line.startsWith(" ")).count() > 200);
-    }
-
-    private static List<String> released() {
-        try (var file = PublicApiTest.class.getResourceAsStream(RELEASED)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /// The public members of a class, inherited ones too; none when it is not there.
-    static Set<String> members(String name) {
-        try {
-            var type = Class.forName(name, false, PublicApiTest.class.getClassLoader());
-            var members = new TreeSet<String>();
-            members.add("class");
-            Arrays.stream(type.getMethods())
-                    .filter(method -> !method.isSynthetic())
-                    .map(method ->
-                            method.getName()
-                                    + descriptor(
-                                            method.getReturnType(), method.getParameterTypes()))
-                    .forEach(members::add);
-            Arrays.stream(type.getConstructors())
-                    .map(it -> "new" + descriptor(void.class, it.getParameterTypes()))
-                    .forEach(members::add);
-            Stream.of(type.getFields())
-                    .filter(field -> Modifier.isPublic(field.getModifiers()))
-                    .map(field -> field.getName() + ":" + field.getType().descriptorString())
-                    .forEach(members::add);
-            return members;
-        } catch (ClassNotFoundException _) {
-            return Set.of();
-        }
-    }
-
-    private static String descriptor(Class<?> returned, Class<?>... parameters) {
-        return MethodType.methodType(returned, parameters).descriptorString();
+        return api;
     }
 }

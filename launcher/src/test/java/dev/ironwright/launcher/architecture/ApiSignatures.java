@@ -1,0 +1,158 @@
+package dev.ironwright.launcher.architecture;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.reflect.ClassPath;
+import com.google.common.reflect.TypeToken;
+
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Describes a type as a set of facts that client code can depend on, one per line.
+///
+/// A change is compatible if it removes no fact and adds no method that clients must implement.
+/// Run [#main] with a release on the class path to print that release's baseline.
+final class ApiSignatures {
+    private static final Pattern PUBLIC_PACKAGES =
+            Pattern.compile(
+                    "(?!.*\\.internal\\b)dev\\.ironwright\\.((protocols|junit|runtime)\\b.*|explorer|invariants)");
+    private static final Pattern PROJECT_TYPE = Pattern.compile("dev\\.ironwright\\.[\\w.$]+");
+    private static final String ABSTRACT = "abstract ";
+
+    private ApiSignatures() {}
+
+    /// Prints the types of the public packages, and every type that their signatures expose.
+    static void main() throws IOException, ClassNotFoundException {
+        var pending = new ArrayDeque<String>();
+        ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses().stream()
+                .filter(it -> PUBLIC_PACKAGES.matcher(it.getPackageName()).matches())
+                .forEach(it -> pending.add(it.getName()));
+        var api = new TreeMap<String, Set<String>>();
+        while (!pending.isEmpty()) {
+            var type = load(pending.remove());
+            if (isAccessible(type) && !api.containsKey(type.getName())) {
+                var facts = facts(type);
+                api.put(type.getName(), facts);
+                PROJECT_TYPE
+                        .matcher(String.join(" ", facts))
+                        .results()
+                        .forEach(it -> pending.add(it.group()));
+            }
+        }
+        api.forEach(
+                (name, facts) -> System.out.println(name + "\n  " + String.join("\n  ", facts)));
+    }
+
+    static Class<?> load(String name) throws ClassNotFoundException {
+        return Class.forName(name, false, ApiSignatures.class.getClassLoader());
+    }
+
+    /// Returns the differences that break clients of a type that had the given facts.
+    static List<String> breaks(Set<String> released, Class<?> type) {
+        var current = facts(type);
+        var removed =
+                released.stream().filter(it -> !it.startsWith(ABSTRACT) && !current.contains(it));
+        var added =
+                current.stream().filter(it -> it.startsWith(ABSTRACT) && !released.contains(it));
+        return Stream.concat(removed.map(it -> "removed: " + it), added.map(it -> "added: " + it))
+                .toList();
+    }
+
+    static Set<String> facts(Class<?> type) {
+        var facts = new TreeSet<String>();
+        if (!isAccessible(type)) {
+            return facts;
+        }
+        facts.add(type.isInterface() ? "interface" : "class");
+        if (isExtensible(type)) {
+            facts.add("extensible");
+        }
+        var seen = new HashSet<String>();
+        for (var owner : TypeToken.of(type).getTypes().rawTypes()) {
+            if (owner != type && owner != Object.class && isAccessible(owner)) {
+                facts.add("extends " + owner.getName());
+            }
+            if (!owner.getName().startsWith("java.")) {
+                visible(owner.getDeclaredFields())
+                        .forEach(it ->
+                                facts.add(
+                                        modifiers(it, Modifier.FINAL)
+                                                + it.getName()
+                                                + ": "
+                                                + name(it.getGenericType())));
+                visible(owner.getDeclaredMethods())
+                        .filter(it ->
+                                seen.add(it.getName() + Arrays.toString(it.getParameterTypes())))
+                        .forEach(it -> addMethod(type, it, facts));
+            }
+        }
+        var constructor = Modifier.isAbstract(type.getModifiers()) ? "super" : "new";
+        visible(type.getDeclaredConstructors())
+                .forEach(it -> facts.add(modifiers(it, 0) + constructor + parameters(it)));
+        facts.removeAll(Set.of("equals(Object): boolean", "hashCode(): int", "toString(): String"));
+        return facts;
+    }
+
+    private static void addMethod(Class<?> type, Method method, Set<String> facts) {
+        var signature = method.getName() + parameters(method);
+        facts.add(
+                modifiers(method, isExtensible(type) ? Modifier.FINAL : 0)
+                        + signature
+                        + ": "
+                        + name(method.getGenericReturnType()));
+        if (isExtensible(type)
+                && Modifier.isAbstract(method.getModifiers())
+                && method.getDefaultValue() == null) {
+            facts.add(ABSTRACT + signature);
+        }
+    }
+
+    private static String parameters(Executable member) {
+        return Stream.of(member.getGenericParameterTypes())
+                        .map(ApiSignatures::name)
+                        .collect(joining(", ", "(", member.isVarArgs() ? "...)" : ")"))
+                + Stream.of(member.getGenericExceptionTypes())
+                        .map(it -> " throws " + name(it))
+                        .sorted()
+                        .collect(joining());
+    }
+
+    private static String modifiers(Member member, int additional) {
+        int relevant = member.getModifiers() & (Modifier.STATIC | Modifier.PROTECTED | additional);
+        return relevant == 0 ? "" : Modifier.toString(relevant) + " ";
+    }
+
+    private static String name(Type type) {
+        return type.getTypeName().replaceAll("\\bjava\\.(lang|util)\\.(?=[A-Z])", "");
+    }
+
+    private static <M extends Member> Stream<M> visible(M[] members) {
+        return Stream.of(members).filter(it -> isVisible(it.getModifiers()) && !it.isSynthetic());
+    }
+
+    private static boolean isVisible(int modifiers) {
+        return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    private static boolean isAccessible(Class<?> type) {
+        var outer = type.getEnclosingClass();
+        return isVisible(type.getModifiers()) && (outer == null || isAccessible(outer));
+    }
+
+    private static boolean isExtensible(Class<?> type) {
+        return !type.isSealed() && !Modifier.isFinal(type.getModifiers());
+    }
+}
