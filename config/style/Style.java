@@ -45,8 +45,9 @@ final class Style {
     private static final int LONGEST_METHOD = 60;
     private static final int MOST_PARAMETERS = 6;
 
-    /// It has a constructor that was released.
-    private static final Pattern MANY_PARAMETERS = Pattern.compile(".*/parts/Readme\\.java");
+    /// These have constructors that were released.
+    private static final Pattern MANY_PARAMETERS =
+            Pattern.compile(".*/(parts/Readme|runtime/ClusterConfiguration)\\.java");
 
     private static final Pattern PRINTS =
             Pattern.compile("^(?!\\s*(//|\\*)).*\\bSystem\\.out\\b", Pattern.MULTILINE);

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
 
@@ -252,7 +253,10 @@ public final class StableHash {
         long hash = name;
         for (var component : components) {
             try {
-                hash = sequence(hash, of(component.getAccessor().invoke(value), names));
+                var part = component.getAccessor().invoke(value);
+                if (!Records.isOmitted(component, part)) {
+                    hash = sequence(hash, of(part, names));
+                }
             } catch (MistakeException e) {
                 throw e.mistake().site().member().isEmpty() ? within(component, e.mistake()) : e;
             } catch (ReflectiveOperationException e) {

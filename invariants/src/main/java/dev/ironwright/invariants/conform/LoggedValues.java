@@ -9,6 +9,7 @@ import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 
+import dev.ironwright.protocols.Added;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
@@ -42,7 +43,7 @@ final class LoggedValues {
     /// How records of a type are made.
     private record Shape(Constructor<?> constructor, List<Part> parts) {}
 
-    private record Part(String name, TypeToken<?> type) {}
+    private record Part(String name, TypeToken<?> type, boolean added) {}
 
     /// The value of a component.
     Object of(JsonElement json, RecordComponent component) {
@@ -167,7 +168,12 @@ final class LoggedValues {
         var shape = shapes.computeIfAbsent(type, _ -> shape(type, declared));
         var components =
                 shape.parts.stream()
-                        .map(part -> of(present(object.get(part.name), part.name, name), part.type))
+                        .map(part ->
+                                part.added && !object.has(part.name)
+                                        ? Map.of()
+                                        : of(
+                                                present(object.get(part.name), part.name, name),
+                                                part.type))
                         .toArray();
         return Records.construct(shape.constructor, components);
     }
@@ -206,7 +212,10 @@ final class LoggedValues {
         var parts =
                 Records.components(type).stream()
                         .map(each ->
-                                new Part(each.getName(), token.resolveType(each.getGenericType())))
+                                new Part(
+                                        each.getName(),
+                                        token.resolveType(each.getGenericType()),
+                                        each.isAnnotationPresent(Added.class)))
                         .toList();
         return new Shape(Records.constructor(type), parts);
     }

@@ -67,8 +67,18 @@ record Matching(boolean whole) {
         return row.getClass().getSimpleName();
     }
 
+    /// Counts the components that a complete value must name.
+    private static long required(Record row, List<Field> fields) {
+        return Records.components(row.getClass()).stream()
+                .filter(each ->
+                        !Records.isOmitted(each, Records.get(each, row))
+                                || fields.stream()
+                                        .anyMatch(field -> field.name().equals(each.getName())))
+                .count();
+    }
+
     boolean haveAll(Record row, List<Field> fields) {
-        return (!whole || names(fields) == Records.components(row.getClass()).size())
+        return (!whole || names(fields) == required(row, fields))
                 && fields.stream()
                         .allMatch(field ->
                                 component(row, field.name())

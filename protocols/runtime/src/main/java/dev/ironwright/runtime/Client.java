@@ -149,6 +149,10 @@ public final class Client implements AutoCloseable {
         return conversations.stream().flatMap(each -> each.leader().stream()).findFirst();
     }
 
+    Endpoint endpoint() {
+        return connections.endpoint();
+    }
+
     /// Does something on the client's own thread.
     void execute(Runnable task) {
         connections.execute(task);
@@ -267,7 +271,8 @@ public final class Client implements AutoCloseable {
                 askWaiting();
                 answer.run();
             }
-            return answer != null || !conversation.takesFirstAnswer();
+            return (answer != null && !conversation.isRedundant(server))
+                    || !conversation.takesFirstAnswer();
         }
     }
 }

@@ -32,6 +32,11 @@ public interface ClientSession {
         return false;
     }
 
+    /// Returns true if this server's replies only duplicate those of the server that was asked.
+    default boolean isRedundant(HostName server) {
+        return false;
+    }
+
     /// The server that serves this client, when only one does and it is known.
     default Optional<HostName> leader() {
         return Optional.empty();

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 /// @param udp true when short packets between servers go by UDP
 /// @param status the port of the first server's status page; each next server has the next port
 /// @param log the folder for a [StepLog] of each server, when they write one
+/// @param redis the first server's Redis port; each next server has the next port
 public record ClusterConfiguration(
         String protocol,
         String name,
@@ -42,11 +43,38 @@ public record ClusterConfiguration(
         boolean open,
         boolean udp,
         Optional<Integer> status,
-        Optional<Path> log) {
+        Optional<Path> log,
+        Optional<Integer> redis) {
 
     public ClusterConfiguration {
         hosts = Collections.unmodifiableMap(new LinkedHashMap<>(hosts));
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
+    }
+
+    /// Creates a configuration without Redis listeners.
+    public ClusterConfiguration(
+            String protocol,
+            String name,
+            Map<HostName, InetSocketAddress> hosts,
+            Map<String, String> parameters,
+            Optional<Path> data,
+            Optional<Certificates> tls,
+            boolean open,
+            boolean udp,
+            Optional<Integer> status,
+            Optional<Path> log) {
+        this(
+                protocol,
+                name,
+                hosts,
+                parameters,
+                data,
+                tls,
+                open,
+                udp,
+                status,
+                log,
+                Optional.empty());
     }
 
     /// Where the certificates of a process are, as PEM files.
@@ -79,6 +107,13 @@ public record ClusterConfiguration(
     public int statusPort(HostName server) {
         int first = status.orElseThrow();
         return first == 0 ? 0 : first + servers().indexOf(server);
+    }
+
+    /// Returns the port of a server's Redis listener.
+    ///
+    /// @throws java.util.NoSuchElementException if none is configured
+    public int redisPort(HostName server) {
+        return redis.orElseThrow() + servers().indexOf(server);
     }
 
     /// Reads the configuration of a cluster that runs this protocol.

@@ -24,6 +24,7 @@ final class ClusterReader {
                     "data",
                     "log",
                     "open",
+                    "redis",
                     "status",
                     "tls.certificate",
                     "tls.key",
@@ -52,7 +53,7 @@ final class ClusterReader {
         var certificates = certificates();
         boolean open = is("open", "true", "false");
         boolean udp = is("transport", "udp", "tcp");
-        var status = status();
+        var status = firstPort("status");
         var ordered = inOrder();
         if (udp && certificates.isPresent()) {
             throw file.wrong(
@@ -73,7 +74,8 @@ final class ClusterReader {
                 open,
                 udp,
                 status,
-                file.path("log"));
+                file.path("log"),
+                redis());
     }
 
     private void take(String key, Entry entry) throws BadConfigurationException {
@@ -196,16 +198,34 @@ final class ClusterReader {
         }
     }
 
-    private Optional<Integer> status() throws BadConfigurationException {
-        var status = file.entry("status");
-        if (status.isEmpty()) {
+    private Optional<Integer> firstPort(String key) throws BadConfigurationException {
+        var entry = file.entry(key);
+        if (entry.isEmpty()) {
             return Optional.empty();
         }
-        var text = status.get().value();
+        var text = entry.get().value();
         if (!PORT.matcher(text).matches() || Integer.parseInt(text) + hosts.size() > LAST_PORT) {
-            throw file.wrong(status.get().line(), "expected a port: status = " + text);
+            throw file.wrong(entry.get().line(), "expected a port: %s = %s".formatted(key, text));
         }
         return Optional.of(Integer.valueOf(text));
+    }
+
+    private Optional<Integer> redis() throws BadConfigurationException {
+        var port = firstPort("redis");
+        if (port.isPresent()) {
+            int line = file.entry("redis").orElseThrow().line();
+            var problem = "redis needs a key-value service; ";
+            var setting =
+                    code.keyValueSetting()
+                            .orElseThrow(() -> file.wrong(line, problem + "remove this line"));
+            if (!setting.isEmpty()
+                    && parameters.entrySet().stream()
+                            .noneMatch(it ->
+                                    setting.equalsIgnoreCase(it.getKey() + "=" + it.getValue()))) {
+                throw file.wrong(line, problem + "use " + SET + setting.replace("=", " = "));
+            }
+        }
+        return port;
     }
 
     /// Others than this machine may reach a server only when somebody decided who may connect.

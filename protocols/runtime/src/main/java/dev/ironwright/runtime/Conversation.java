@@ -114,6 +114,10 @@ final class Conversation {
         return session.takesFirstAnswer();
     }
 
+    boolean isRedundant(HostName server) {
+        return session.isRedundant(server);
+    }
+
     Optional<HostName> leader() {
         return session.leader();
     }

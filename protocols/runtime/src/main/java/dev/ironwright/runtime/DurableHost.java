@@ -174,6 +174,11 @@ final class DurableHost {
         return !messages.isEmpty();
     }
 
+    /// Returns the number of messages that [#takeReplies] would return.
+    int pendingReplies() {
+        return replies.size();
+    }
+
     /// Takes out what was sent to clients since the last call.
     List<Host.Sent> takeReplies() {
         var taken = replies;

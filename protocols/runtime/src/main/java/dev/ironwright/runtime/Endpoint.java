@@ -23,15 +23,18 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -46,18 +49,16 @@ final class Endpoint implements AutoCloseable {
     private final EventLoop loop;
     private final boolean ownsThread;
     private final Optional<Tls> tls;
-    private final Set<Connection> connections = new HashSet<>();
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable EventLoopGroup io;
     private final Map<Closing, Long> closings = new EnumMap<>(Closing.class);
 
     /// Makes the handler of a new channel.
-    interface Opening extends Function<Channel, Connection> {}
+    interface Opening extends Function<Channel, ChannelHandler> {}
 
     Endpoint(String threadName, Optional<Tls> tls) {
         this.tls = tls;
-        var factory = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        group =
-                new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory(threadName, true), factory);
+        group = newThread(threadName);
         loop = group.next();
         ownsThread = true;
         tick();
@@ -70,6 +71,28 @@ final class Endpoint implements AutoCloseable {
         loop = other.loop;
         ownsThread = false;
         tick();
+    }
+
+    private static EventLoopGroup newThread(String name) {
+        var factory = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), factory);
+    }
+
+    /// Moves a connection's socket operations to a second thread, which starts on first use.
+    void offload(Connection connection) {
+        if (io == null) {
+            var started = newThread("client-io");
+            loop.terminationFuture()
+                    .addListener(_ -> {
+                        var _ = shutDown(started);
+                    });
+            io = started;
+        }
+        OffloadedSocket.move(connection, io.next());
+    }
+
+    private static Future<?> shutDown(EventLoopGroup threads) {
+        return threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
     Endpoint beside() {
@@ -170,10 +193,12 @@ final class Endpoint implements AutoCloseable {
             @Override
             protected void initChannel(SocketChannel channel) {
                 tls.ifPresent(with -> channel.pipeline().addLast(securing.secure(with, channel)));
-                var connection = opening.apply(channel);
-                channel.pipeline().addLast(connection);
-                connections.add(connection);
-                channel.closeFuture().addListener(_ -> connections.remove(connection));
+                var handler = opening.apply(channel);
+                channel.pipeline().addLast(handler);
+                if (handler instanceof Connection connection) {
+                    connections.add(connection);
+                    channel.closeFuture().addListener(_ -> connections.remove(connection));
+                }
             }
         };
     }
@@ -198,7 +223,10 @@ final class Endpoint implements AutoCloseable {
     @Override
     public void close() {
         if (ownsThread) {
-            var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+            if (io != null) {
+                var _ = shutDown(io).awaitUninterruptibly();
+            }
+            var _ = shutDown(group).awaitUninterruptibly();
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A protocol as generated: it makes hosts, and conversations with them.
 public interface HostCode {
@@ -41,4 +42,10 @@ public interface HostCode {
     ///
     /// @throws UnsupportedOperationException when it does not
     ClientSession session(HostName self, List<HostName> hosts, Map<String, String> parameters);
+
+    /// Returns the setting `NAME=VALUE` under which the protocol serves a [KeyValueClient]: an
+    /// empty string if it always does, and no value if it never does.
+    default Optional<String> keyValueSetting() {
+        return Optional.empty();
+    }
 }

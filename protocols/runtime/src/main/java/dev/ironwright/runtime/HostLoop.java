@@ -44,6 +44,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final Inbox fromServers;
     private final Inbox fromClients;
     private final HeldFrames held = new HeldFrames();
+    private final RequestBatching batching = new RequestBatching();
     private @Nullable CompletableFuture<?> writing;
     private long writingSince;
 
@@ -145,9 +146,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (writing != null && host.log().size() > MOST_UNWRITTEN_BYTES) {
             return TICK;
         }
-        boolean changed = takeFromServers();
-        changed |= takeFromClients();
-        boolean unsettled = settling.settle(changed);
+        boolean unsettled = step();
         refuseOversized();
         for (var link : allLinks) {
             limit(link);
@@ -160,7 +159,22 @@ public final class HostLoop implements Transport.Listener, Closeable {
             write();
             finishWriting();
         }
-        return unsettled || !fromServers.isEmpty() || !fromClients.isEmpty() ? 0 : TICK;
+        if (unsettled || !fromServers.isEmpty()) {
+            return 0;
+        }
+        return fromClients.isEmpty() ? TICK : batching.delay(fromClients.size(), host.time);
+    }
+
+    /// Delivers packets and runs actions. Returns true if the host has more to do.
+    private boolean step() {
+        long sent = host.sent;
+        int replies = host.pendingReplies();
+        boolean changed = takeFromServers();
+        boolean requested = batching.delay(fromClients.size(), host.time) == 0 && takeFromClients();
+        boolean unsettled = settling.settle(changed || requested);
+        batching.turnEnded(
+                requested && host.sent > sent, host.pendingReplies() > replies, host.time);
+        return unsettled;
     }
 
     /// When the clock goes back, the host's time goes on from where it was, as fast as the clock.

@@ -29,6 +29,10 @@ final class Inbox {
         return frames.add(new Frame(source, frame));
     }
 
+    int size() {
+        return frames.size();
+    }
+
     boolean isEmpty() {
         return frames.isEmpty();
     }

@@ -36,6 +36,12 @@ public final class NumberedSession implements ClientSession {
     private boolean waits;
     private boolean asksAll;
 
+    /// The last request that another server answered before the preferred one; 0 once the
+    /// preferred server has answered it too, and -1 initially.
+    private long overtaken = -1;
+
+    private boolean duplicated;
+
     /// How the protocol says requests and answers.
     public interface Wording {
 
@@ -121,6 +127,11 @@ public final class NumberedSession implements ClientSession {
         return true;
     }
 
+    @Override
+    public boolean isRedundant(HostName server) {
+        return duplicated && !server.equals(preferred);
+    }
+
     /// The one that answers when it is asked alone.
     @Override
     public Optional<HostName> leader() {
@@ -131,11 +142,20 @@ public final class NumberedSession implements ClientSession {
     public Heard hear(HostName source, byte[] said) {
         var any = wording.answer(said);
         any.ifPresent(each -> answered.merge(source, each.number() - offset, Math::max));
+        if (source.equals(preferred)
+                && any.isPresent()
+                && any.get().number() - offset == overtaken) {
+            overtaken = 0;
+        }
         var answer = any.filter(each -> each.number() - offset == number);
         if (!waits || answer.isEmpty()) {
             return new Heard(Optional.empty(), List.of());
         }
         waits = false;
+        if (!source.equals(preferred)) {
+            duplicated = overtaken == 0 && !asksAll;
+            overtaken = number;
+        }
         if (!asksAll) {
             failures.remove(preferred);
         }

@@ -25,6 +25,7 @@ public final class RunningServer implements AutoCloseable {
     private final ServerStatus status;
     private final Optional<StepLog> log;
     private final Optional<StatusPage> page;
+    private final Optional<RedisListener> redis;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     private RunningServer(
@@ -35,6 +36,17 @@ public final class RunningServer implements AutoCloseable {
         status = new ServerStatus(setup, configuration, transport, loop, open.counters);
         log = openLog(setup, configuration);
         page = openPage(setup, configuration);
+        try {
+            redis =
+                    configuration.redis().isPresent()
+                            ? Optional.of(
+                                    RedisListener.open(setup.code(), setup.self(), configuration))
+                            : Optional.empty();
+        } catch (IOException e) {
+            page.ifPresent(StatusPage::close);
+            log.ifPresent(StepLog::close);
+            throw e;
+        }
         transport.start(
                 configuration, new TcpTransport.Runner(loop, loop::turn, failure::complete));
     }
@@ -135,6 +147,7 @@ public final class RunningServer implements AutoCloseable {
     /// @throws IOException when the journal could not be written to its end
     @Override
     public void close() throws IOException {
+        redis.ifPresent(RedisListener::close);
         page.ifPresent(StatusPage::close);
         try {
             transport.stop();

@@ -116,6 +116,10 @@ public final class ServerConnections implements Executor, AutoCloseable {
         }
     }
 
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
     public boolean isAnyConnected() {
         return !servers.isEmpty();
     }

@@ -77,9 +77,22 @@ public final class ServerProcesses implements AutoCloseable {
     public static ServerProcesses start(
             HostCode code, List<String> command, Path folder, Setting setting)
             throws BadConfigurationException, IOException {
+        return start(code, command, folder, lines(code, folder, setting, false));
+    }
+
+    /// Starts all servers of a key-value service, each with a Redis listener on a free port.
+    public static ServerProcesses startWithRedis(
+            HostCode code, List<String> command, Path folder, Setting setting)
+            throws BadConfigurationException, IOException {
+        return start(code, command, folder, lines(code, folder, setting, true));
+    }
+
+    private static ServerProcesses start(
+            HostCode code, List<String> command, Path folder, String lines)
+            throws BadConfigurationException, IOException {
         Files.createDirectories(folder);
         var file = folder.resolve("cluster.conf");
-        Files.writeString(file, lines(code, folder, setting));
+        Files.writeString(file, lines);
         var all = new ServerProcesses(command, folder, ClusterConfiguration.read(file, code));
         try {
             for (var server : all.configuration.servers()) {
@@ -92,11 +105,15 @@ public final class ServerProcesses implements AutoCloseable {
         return all;
     }
 
-    private static String lines(HostCode code, Path folder, Setting setting) throws IOException {
+    private static String lines(HostCode code, Path folder, Setting setting, boolean redis)
+            throws IOException {
         int hosts = setting.servers().values().stream().mapToInt(Integer::intValue).sum();
-        int port = freePorts(2 * hosts);
+        int port = freePorts((redis ? 3 : 2) * hosts);
         var lines = new ArrayList<String>();
         lines.add("status = " + (port + hosts));
+        if (redis) {
+            lines.add("redis = " + (port + 2 * hosts));
+        }
         if (setting.onDisk()) {
             lines.add("data = \"%s\"".formatted(folder.resolve("data").toAbsolutePath()));
         }

@@ -31,6 +31,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private static final int MOST_CONNECTIONS = 10_000;
     private static final int IDLE_MILLIS = 10;
 
+    /// Further client connections use the I/O thread. For a few, the handoff only adds latency.
+    private static final int INLINE_CLIENTS = 8;
+
     private final HostName self;
     private final List<HostName> servers;
     private final Greeting hello;
@@ -43,6 +46,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private @Nullable Runner runner;
     private boolean turnComes;
     private boolean turned;
+    private boolean timerSet;
     private long lost;
 
     /// What runs on the thread of the transport.
@@ -151,11 +155,20 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     private void turnOf(Runner host) {
-        if (host.turn.applyAsLong(System.currentTimeMillis()) == 0 && !turnComes) {
+        long delay = host.turn.applyAsLong(System.currentTimeMillis());
+        if (delay == 0 && !turnComes) {
             turnComes = true;
             // Unlike a task that is executed, one that is scheduled lets the network go first.
             var _ = endpoint.loop().schedule(this::turn, 0, TimeUnit.NANOSECONDS);
+        } else if (delay > 0 && delay < IDLE_MILLIS && !timerSet) {
+            timerSet = true;
+            var _ = endpoint.loop().schedule(this::timerExpired, delay, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private void timerExpired() {
+        timerSet = false;
+        turn();
     }
 
     private void run(Consumer<Runner> call) {
@@ -239,6 +252,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 connection.flush();
             }
             if (other.host().role().equals(Neighbours.CLIENT)) {
+                if (neighbours.clients() > INLINE_CLIENTS) {
+                    endpoint.offload(connection);
+                }
                 return CLIENT_FRAME;
             }
             problems.remove(other.host());

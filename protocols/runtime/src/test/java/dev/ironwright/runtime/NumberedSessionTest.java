@@ -113,4 +113,17 @@ class NumberedSessionTest {
         assertEquals(1, numbers.answer(sent.message()).orElseThrow().number());
         assertTrue(small.hear(A, sent.message()).answer().isPresent());
     }
+
+    @Test
+    void anotherServerIsRedundantOnlyIfTheOneAskedRepliesToo() {
+        for (long number = 1; number <= 9; number++) {
+            ask();
+            hear(B, number);
+            assertEquals(number > 3 && number <= 7, session.isRedundant(B));
+            assertTrue(!session.isRedundant(A));
+            if (number >= 3 && number < 7) {
+                hear(A, number);
+            }
+        }
+    }
 }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 
 import javax.net.ssl.SSLSocket;
 
@@ -133,5 +134,20 @@ final class TlsTest {
         assertEquals(
                 "a file cannot be read: tls.certificate=" + folder.resolve("none.pem"),
                 wrong.getMessage());
+    }
+
+    @Test
+    void clientsOnTheIoThreadExchangeLargeMessages() throws Exception {
+        try (var cluster = cluster()) {
+            try (var first = Client.connect(ECHO, cluster.configuration(client))) {
+                for (int i = 0; i < 12; i++) {
+                    var request = new byte[i < 10 ? 10 : 3_000_000];
+                    new Random(i).nextBytes(request);
+                    assertArrayEquals(request, first.beside().ask(request, PATIENCE));
+                }
+            }
+            LocalCluster.await(
+                    "all clients to leave", () -> cluster.network(0, "clients").equals(0));
+        }
     }
 }

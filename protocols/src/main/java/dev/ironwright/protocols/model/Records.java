@@ -1,12 +1,16 @@
 package dev.ironwright.protocols.model;
 
+import dev.ironwright.protocols.Added;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
+
+import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /// Builds and takes apart records of a model by reflection.
 public final class Records {
@@ -89,5 +93,12 @@ public final class Records {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("component cannot be read: " + component, e);
         }
+    }
+
+    /// Returns true for the empty value of an [Added] component, which stored formats omit.
+    public static boolean isOmitted(RecordComponent component, @Nullable Object value) {
+        return value instanceof Map<?, ?> map
+                && map.isEmpty()
+                && component.isAnnotationPresent(Added.class);
     }
 }

@@ -65,7 +65,13 @@ interface ClientActions {
                 case Redirect redirect when self.redirects() < bounds.redirects() ->
                         self.following(in, redirect).send(in.source(), ack);
                 case Redirect _ -> skip("has followed enough redirects");
-                case GetRequest _, SetRequest _, Shard _, Delegate _ -> skip("not for clients");
+                case GetRequest _,
+                        SetRequest _,
+                        Shard _,
+                        Delegate _,
+                        KvMessage.BytesRequest _,
+                        KvMessage.BytesReply _ ->
+                        skip("not for clients");
             };
         }
     }

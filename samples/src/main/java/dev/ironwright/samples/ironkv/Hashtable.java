@@ -1,5 +1,9 @@
 package dev.ironwright.samples.ironkv;
 
+import com.google.common.primitives.Ints;
+
+import dev.ironwright.protocols.Added;
+
 import org.pcollections.TreePMap;
 
 import java.util.Map;
@@ -7,13 +11,62 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /// Keys and their values. A key without a value is not in it.
-public record Hashtable(Map<Integer, Integer> values) {
+///
+/// @param values the entries whose key and value are both numbers in canonical decimal form
+/// @param strings all other entries; no key is in both maps
+public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String> strings) {
+
+    /// Keys that are not numbers are hashed to this many slots.
+    private static final int SLOTS = 16_384;
+
+    private static final int MAX_DELEGATED_CHARS = 1 << 24;
 
     /// The table with nothing in it.
     public static final Hashtable EMPTY = new Hashtable(Map.of());
 
     public Hashtable {
         values = PersistentMaps.copyOf(values);
+        strings = PersistentMaps.copyOf(strings);
+    }
+
+    /// Creates a table of numbers.
+    public Hashtable(Map<Integer, Integer> values) {
+        this(values, Map.of());
+    }
+
+    /// Returns the number by which a key is assigned to a range.
+    static int slot(String key) {
+        return number(key).orElse(Math.floorMod(key.hashCode(), SLOTS));
+    }
+
+    private static Optional<Integer> number(String text) {
+        return Optional.ofNullable(Ints.tryParse(text)).filter(it -> it.toString().equals(text));
+    }
+
+    /// Returns the value of any key.
+    Optional<String> read(String key) {
+        return Optional.ofNullable(strings.get(key))
+                .or(() -> number(key).flatMap(this::lookup).map(String::valueOf));
+    }
+
+    /// Returns the table in which any key has this value, or none.
+    Hashtable write(String key, Optional<String> value) {
+        var numericKey = number(key);
+        var numericValue = value.flatMap(Hashtable::number);
+        var table = numericKey.isPresent() ? set(numericKey.get(), numericValue) : this;
+        if (numericKey.isPresent() && numericValue.isPresent()) return table;
+        var map = PersistentMaps.copyOf(strings);
+        return new Hashtable(
+                table.values(), value.isPresent() ? map.plus(key, value.get()) : map.minus(key));
+    }
+
+    /// Returns false if delegating this table could exceed the transport's limits and lose it.
+    boolean fitsInMessage() {
+        long size = 0;
+        for (var entry : strings.entrySet()) {
+            size += 8L + entry.getKey().length() + entry.getValue().length();
+        }
+        return size <= MAX_DELEGATED_CHARS;
     }
 
     /// The value of a key, when it has one.
@@ -28,6 +81,11 @@ public record Hashtable(Map<Integer, Integer> values) {
 
     /// The table in which the key has this value, or none.
     public Hashtable set(int key, Optional<Integer> value) {
+        var rest = PersistentMaps.copyOf(strings).minus(Integer.toString(key));
+        return new Hashtable(numbersWith(key, value).values(), rest);
+    }
+
+    private Hashtable numbersWith(int key, Optional<Integer> value) {
         var others = PersistentMaps.copyOf(values);
         if (value.isEmpty()) return new Hashtable(others.minus(key));
         return new Hashtable(others.plus(key, value.get()));
@@ -45,7 +103,9 @@ public record Hashtable(Map<Integer, Integer> values) {
 
     /// Both tables; where both have a value, the other's.
     public Hashtable plus(Hashtable other) {
-        return new Hashtable(PersistentMaps.copyOf(values).plusAll(other.values));
+        return new Hashtable(
+                PersistentMaps.copyOf(values).plusAll(other.values),
+                PersistentMaps.copyOf(strings).plusAll(other.strings));
     }
 
     private Hashtable filter(IntPredicate wanted) {
@@ -53,11 +113,15 @@ public record Hashtable(Map<Integer, Integer> values) {
         for (int key : values.keySet()) {
             if (!wanted.test(key)) left = left.minus(key);
         }
-        return new Hashtable(left);
+        TreePMap<String, String> rest = PersistentMaps.copyOf(strings);
+        for (var key : strings.keySet()) {
+            if (!wanted.test(slot(key))) rest = rest.minus(key);
+        }
+        return new Hashtable(left, rest);
     }
 
     @Override
     public String toString() {
-        return values.toString();
+        return strings.isEmpty() ? values.toString() : values + " " + strings;
     }
 }

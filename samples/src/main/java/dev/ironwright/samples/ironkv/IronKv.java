@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
@@ -11,6 +12,7 @@ import dev.ironwright.protocols.Setup;
 /// This is IronFleet's IronKV. A key belongs to exactly one host, or is on its way between two; a
 /// request that comes to the wrong host is redirected. What hosts send is numbered, acknowledged and
 /// sent again until it has arrived, because the network may lose, repeat, delay and reorder packets.
+@KeyValueService
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

@@ -24,4 +24,12 @@ public sealed interface KvMessage {
 
     /// "This range is yours now, and this is what was stored in it."
     record Delegate(KeyRange range, Hashtable table) implements KvMessage {}
+
+    /// Reads or writes a binary key. A write without a value removes the key.
+    record BytesRequest(String key, boolean writes, Optional<String> value) implements KvMessage {}
+
+    /// Answers a [BytesRequest], or a [GetRequest] whose value is not a number.
+    ///
+    /// @param before the key's value before the request; a write reports only its presence
+    record BytesReply(Optional<String> before) implements KvMessage {}
 }

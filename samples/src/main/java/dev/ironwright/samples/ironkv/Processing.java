@@ -6,6 +6,8 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.samples.ironkv.AppRequest.AppGet;
 import dev.ironwright.samples.ironkv.AppRequest.AppSet;
+import dev.ironwright.samples.ironkv.KvMessage.BytesReply;
+import dev.ironwright.samples.ironkv.KvMessage.BytesRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 import dev.ironwright.samples.ironkv.KvMessage.GetRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Redirect;
@@ -25,7 +27,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     boolean shouldProcess() {
         return switch (in.message().m()) {
             case Delegate _, Shard _ -> self.numDelegations() < bounds.maxDelegations() - 2;
-            case GetRequest _, SetRequest _, Reply _, Redirect _ -> true;
+            case GetRequest _, SetRequest _, Reply _, Redirect _, BytesRequest _, BytesReply _ ->
+                    true;
         };
     }
 
@@ -36,7 +39,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
             case SetRequest set -> set(set);
             case Delegate delegate -> List.of(delegate(delegate));
             case Shard shard -> List.of(shard(shard));
-            case Reply _, Redirect _ -> List.of(ignore());
+            case BytesRequest request -> bytes(request);
+            case Reply _, Redirect _, BytesReply _ -> List.of(ignore());
         };
     }
 
@@ -50,6 +54,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
 
     private List<Outcome.Move<Host>> get(GetRequest get) {
         if (!self.owns(at.self(), get.key())) return redirect(get.key());
+        var bytes = Optional.ofNullable(self.h().strings().get(Integer.toString(get.key())));
+        if (bytes.isPresent()) return answer(self, new BytesReply(bytes));
         return answer(
                 self.executing(new AppGet(in.message().seqno(), get.key()), bounds),
                 new Reply(get.key(), self.h().lookup(get.key())));
@@ -62,6 +68,16 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
                         .executing(
                                 new AppSet(in.message().seqno(), set.key(), set.value()), bounds),
                 new Reply(set.key(), set.value()));
+    }
+
+    private List<Outcome.Move<Host>> bytes(BytesRequest request) {
+        int slot = Hashtable.slot(request.key());
+        if (!self.owns(at.self(), slot)) return redirect(slot);
+        var before = self.h().read(request.key());
+        if (!request.writes()) return answer(self, new BytesReply(before));
+        return answer(
+                self.with(self.h().write(request.key(), request.value())),
+                new BytesReply(before.map(_ -> "")));
     }
 
     private List<Outcome.Move<Host>> redirect(int key) {
@@ -96,6 +112,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         if (!self.delegationMap().delegatesAll(range, at.self())) return ignore();
         var table = self.h().within(range);
         if (table.values().size() >= bounds.maxHashtableSize()) return ignore();
+        if (!table.fitsInMessage()) return ignore();
         var sending = self.sd().send(recipient, new Delegate(range, table), bounds.maxSeqno());
         if (sending.isEmpty()) return Outcome.to(done(self.with(self.delegationMap(), self.h())));
         var map = self.delegationMap().delegating(range, recipient);

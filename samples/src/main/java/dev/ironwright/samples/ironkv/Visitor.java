@@ -2,7 +2,10 @@ package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.Conversation;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueRequest;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.samples.ironkv.KvMessage.BytesReply;
+import dev.ironwright.samples.ironkv.KvMessage.BytesRequest;
 import dev.ironwright.samples.ironkv.KvMessage.GetRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Redirect;
 import dev.ironwright.samples.ironkv.KvMessage.Reply;
@@ -13,7 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A program outside that uses the table, or moves a range of its keys. Keys and values are numbers.
+/// A program outside that uses the table, or moves a range of its keys.
+///
+/// It accepts [KeyValueRequest]s, and these text requests, whose keys are numbers:
 ///
 /// | request | does | answer |
 /// |---|---|---|
@@ -33,6 +38,7 @@ public final class Visitor implements Conversation<Frame> {
     private SingleDelivery sd = SingleDelivery.EMPTY;
     private KvMessage question = new GetRequest(0);
     private boolean waits;
+    private Optional<KeyValueRequest> binary = Optional.empty();
 
     /// While it moves a range.
     private Optional<Shard> shard = Optional.empty();
@@ -48,10 +54,20 @@ public final class Visitor implements Conversation<Frame> {
 
     @Override
     public List<Packet<Frame>> ask(String request) {
+        binary = KeyValueRequest.parse(request);
+        if (binary.isPresent()) {
+            var it = binary.get();
+            shard = Optional.empty();
+            return begin(new BytesRequest(it.key(), it.writes(), it.value()));
+        }
         var words = request.strip().split(" +");
         shard = words[0].equals("move") ? Optional.of(shard(words)) : Optional.empty();
         giver = Optional.empty();
-        question = shard.isPresent() ? new GetRequest(number(words[1])) : question(request);
+        return begin(shard.isPresent() ? new GetRequest(number(words[1])) : question(request));
+    }
+
+    private List<Packet<Frame>> begin(KvMessage request) {
+        question = request;
         waits = true;
         return List.of(send(nearest, question));
     }
@@ -71,10 +87,14 @@ public final class Visitor implements Conversation<Frame> {
     private static KvMessage question(String request) {
         int equals = request.indexOf('=');
         if (equals < 0) return new GetRequest(number(request));
-        var value = request.substring(equals + 1).strip();
-        return new SetRequest(
-                number(request.substring(0, equals)),
-                value.isEmpty() ? Optional.empty() : Optional.of(number(value)));
+        int key = number(request.substring(0, equals));
+        var value = request.substring(equals + 1);
+        if (value.isBlank()) return new SetRequest(key, Optional.empty());
+        try {
+            return new SetRequest(key, Optional.of(Integer.parseInt(value.strip())));
+        } catch (NumberFormatException _) {
+            return new BytesRequest(Integer.toString(key), true, Optional.of(value));
+        }
     }
 
     private static int number(String text) {
@@ -82,7 +102,7 @@ public final class Visitor implements Conversation<Frame> {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "keys and values are numbers, as in 5=7: " + text, e);
+                    "the key '" + text + "' is not a number; write a request such as 5=7", e);
         }
     }
 
@@ -133,10 +153,9 @@ public final class Visitor implements Conversation<Frame> {
             packets.add(send(redirect.host(), question));
             return Optional.empty();
         }
-        if (!(message instanceof Reply reply)) return Optional.empty();
+        if (!(message instanceof Reply || message instanceof BytesReply)) return Optional.empty();
         nearest = source;
-        if (shard.isEmpty())
-            return Optional.of(reply.value().map(String::valueOf).orElse("nothing"));
+        if (shard.isEmpty()) return Optional.of(text(message));
         var recipient = shard.get().recipient();
         if (source.equals(recipient)) return Optional.of(recipient + " has " + shard.get().range());
         if (giver.equals(Optional.of(source))) {
@@ -151,5 +170,14 @@ public final class Visitor implements Conversation<Frame> {
         packets.add(send(source, shard.get()));
         packets.add(send(source, question));
         return Optional.empty();
+    }
+
+    private String text(KvMessage message) {
+        if (message instanceof Reply reply) {
+            return reply.value().map(String::valueOf).orElse("nothing");
+        }
+        var before = ((BytesReply) message).before();
+        if (binary.isPresent()) return binary.get().reply(before);
+        return (question instanceof BytesRequest write ? write.value() : before).orElse("nothing");
     }
 }

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueRequest;
 
 import java.util.Map;
 import java.util.Optional;
@@ -57,11 +58,25 @@ public enum Application {
 
         @Override
         public Handled handle(String request) {
+            var binary = KeyValueRequest.parse(request);
+            if (binary.isPresent()) return execute(binary.get());
             int equals = request.indexOf('=');
             var key = equals < 0 ? request : request.substring(0, equals);
             var reply = Optional.ofNullable(values.get(key)).orElse("nothing");
             if (equals < 0) return new Handled(this, reply);
             var next = Persistent.copyOf(values).plus(key, request.substring(equals + 1));
+            return new Handled(new KeyValue(next), reply);
+        }
+
+        private Handled execute(KeyValueRequest request) {
+            var key = request.key();
+            var reply = request.reply(Optional.ofNullable(values.get(key)));
+            if (!request.writes()) return new Handled(this, reply);
+            var map = Persistent.copyOf(values);
+            var next =
+                    request.value().isPresent()
+                            ? map.plus(key, request.value().get())
+                            : map.minus(key);
             return new Handled(new KeyValue(next), reply);
         }
     }

@@ -2,7 +2,10 @@ package dev.ironwright.samples.raftservice;
 
 import com.google.common.base.Splitter;
 
+import dev.ironwright.protocols.KeyValueRequest;
+
 import java.util.Map;
+import java.util.Optional;
 
 /// What a client can ask for, as it writes it.
 public sealed interface Command {
@@ -22,10 +25,15 @@ public sealed interface Command {
     /// Anything else.
     record Unknown(String text) implements Command {}
 
+    /// A request with a binary key or value.
+    record Binary(KeyValueRequest request) implements Command {}
+
     /// The values after a command, and its result.
     record Done(Map<String, String> values, String result) {}
 
     static Command of(String text) {
+        var binary = KeyValueRequest.parse(text);
+        if (binary.isPresent()) return new Binary(binary.get());
         var words = Splitter.on(' ').limit(3).splitToList(text);
         if (words.size() == 3 && words.getFirst().equals("put")) {
             return new Put(words.get(1), words.get(2));
@@ -53,9 +61,24 @@ public sealed interface Command {
                             Store.persistent(values).plus(key, value),
                             values.getOrDefault(key, ""));
             case Get(var key) -> new Done(values, values.getOrDefault(key, ""));
+            case Binary(var request) ->
+                    new Done(
+                            after(request, values),
+                            request.reply(Optional.ofNullable(values.get(request.key()))));
             case Add(int server) -> new Done(values, "cannot add " + server);
             case Remove(int server) -> new Done(values, "cannot remove " + server);
             case Unknown(var text) -> new Done(values, "unknown: " + text);
         };
+    }
+
+    private static Map<String, String> after(KeyValueRequest request, Map<String, String> values) {
+        if (!request.writes()) return values;
+        if (request.value().isEmpty()) return Store.persistent(values).minus(request.key());
+        return Store.persistent(values).plus(request.key(), request.value().get());
+    }
+
+    /// Returns the command of a pending read, which stores a text key or a whole binary request.
+    static Command ofRead(String key) {
+        return KeyValueRequest.parse(key).isPresent() ? of(key) : new Get(key);
     }
 }

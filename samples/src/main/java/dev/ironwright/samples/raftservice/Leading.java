@@ -73,7 +73,7 @@ final class Leading {
             if (read.round() > round) {
                 waiting.add(read);
             } else {
-                var value = self.store().values().getOrDefault(read.key(), "");
+                var value = Command.ofRead(read.key()).execute(self.store().values()).result();
                 all.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));
             }
         }

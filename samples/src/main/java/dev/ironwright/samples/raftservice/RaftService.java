@@ -1,6 +1,7 @@
 package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 import dev.ironwright.samples.raftservice.RaftMessage.Request;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 /// members that change one at a time (4.1 to 4.3, with the correction of 2015), snapshots (5),
 /// clients whose requests are applied once (6.3), reads without an entry in the log (6.4), and votes
 /// that are asked for before a term begins (9.6). Each action is what a running server does.
+@KeyValueService
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Goals {
 

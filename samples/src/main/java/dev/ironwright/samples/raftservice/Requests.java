@@ -34,7 +34,12 @@ interface Requests {
             if (!self.leads()) return skip("does not lead");
             if (self.hasSeen(in.source(), request.number())) return answerAgain(self, in);
             var command = Command.of(request.command());
-            if (command instanceof Command.Get(var key)) return read(self, in, key, at);
+            if (command instanceof Command.Get(var key) && command.equals(Command.ofRead(key))) {
+                return read(self, in, key, at);
+            }
+            if (command instanceof Command.Binary(var binary) && !binary.writes()) {
+                return read(self, in, request.command(), at);
+            }
             var members = changed(self.log().configuration().members(), command, at);
             if (members.isPresent()) return change(self, in, members.get(), at);
             return Leading.append(

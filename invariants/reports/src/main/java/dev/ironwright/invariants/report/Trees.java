@@ -62,7 +62,10 @@ public final class Trees {
     public static Tree.Fields fields(Record record) {
         var fields = new LinkedHashMap<String, Tree>();
         for (var component : Records.components(record.getClass())) {
-            fields.put(component.getName(), of(Records.get(component, record)));
+            var value = Records.get(component, record);
+            if (!Records.isOmitted(component, value)) {
+                fields.put(component.getName(), of(value));
+            }
         }
         return new Tree.Fields(fields, ownWords(record));
     }

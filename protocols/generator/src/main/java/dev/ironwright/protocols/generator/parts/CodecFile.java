@@ -211,6 +211,9 @@ final class CodecFile {
                     union(name, values.simple(type.getRawType()), cases),
                     unionReader(name, values.simple(type.getRawType()), cases));
         }
+        if (Unions.isExtended(type.getRawType())) {
+            return extended(type, name);
+        }
         var parts = Unions.parts(type);
         var writes =
                 parts.isEmpty()
@@ -235,5 +238,31 @@ final class CodecFile {
                 "private static %s read%s(ByteReader from) throws MalformedMessageException {\n%s    return %s;\n}"
                         .formatted(values.text(type), name, check, creation(type));
         return List.of(writer, reader);
+    }
+
+    /// Writes a record whose last component is omitted while it is empty.
+    private List<String> extended(TypeToken<?> type, String name) {
+        var parts = Unions.parts(type);
+        var writes = new ArrayList<String>();
+        var reads = new ArrayList<String>();
+        writes.add(
+                "boolean extended = to.extended(!value.%s().isEmpty());"
+                        .formatted(parts.getLast().name()));
+        for (var part : parts) {
+            writes.add(values.write("to", "value." + part.name() + "()", part.wire()) + ";");
+            reads.add(values.read("from", part.wire()));
+        }
+        writes.add("if (extended) " + writes.removeLast());
+        reads.add("extended ? from.nonEmpty(%s) : Map.of()".formatted(reads.removeLast()));
+        var text = values.text(type);
+        var reader =
+                List.of(
+                        "boolean extended = from.extended();",
+                        "return new %s(%s);".formatted(text, String.join(", ", reads)));
+        return List.of(
+                "private static void write%s(ByteWriter to, %s value) %s"
+                        .formatted(name, text, Indent.braced(writes)),
+                "private static %s read%s(ByteReader from) throws MalformedMessageException %s"
+                        .formatted(text, name, Indent.braced(reader)));
     }
 }

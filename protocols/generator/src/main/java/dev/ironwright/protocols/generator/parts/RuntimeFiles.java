@@ -29,6 +29,8 @@ final class RuntimeFiles {
                     "Exact",
                     "ByteWriter",
                     "ByteReader",
+                    "ByteStrings",
+                    "KeyValueRequest",
                     "MalformedMessageException",
                     "SeededChoice",
                     "AbstractHost",

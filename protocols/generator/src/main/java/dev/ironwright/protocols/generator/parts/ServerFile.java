@@ -4,6 +4,7 @@ import com.github.javaparser.ast.expr.ClassExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 
 import dev.ironwright.protocols.Clients;
+import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Programs;
 import dev.ironwright.protocols.generator.source.Indent;
@@ -59,6 +60,8 @@ record ServerFile(
                 """
                         .formatted(runtime("Server"), name(layout)));
         members.add(facts());
+        Optional.ofNullable(layout.model().model().type().getAnnotation(KeyValueService.class))
+                .ifPresent(service -> members.add(keyValues(service)));
         members.add(hosts());
         members.add(bounds());
         members.add(session());
@@ -180,6 +183,16 @@ record ServerFile(
                                 .collect(Collectors.joining(", ")),
                         !isReliable,
                         network == Network.ORDERED || network == Network.ORDERED_LOSSY);
+    }
+
+    private static String keyValues(KeyValueService service) {
+        return """
+        @Override
+        public Optional<String> keyValueSetting() {
+            return Optional.of("%s");
+        }\
+        """
+                .formatted(service.when());
     }
 
     private String hosts() {

@@ -2,14 +2,18 @@ package dev.ironwright.protocols.generator.parts;
 
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// What named types of a model are made of.
@@ -46,9 +50,38 @@ final class Unions {
 
     /// The components of a record, with the types that its own type gives them.
     static List<Part> parts(TypeToken<?> record) {
+        checkAdded(record.getRawType());
         return Records.components(record.getRawType()).stream()
                 .map(component -> part(record, component))
                 .toList();
+    }
+
+    /// Returns true if the record's last component is [Added].
+    static boolean isExtended(Class<?> record) {
+        var components = Records.components(record);
+        return !components.isEmpty() && components.getLast().isAnnotationPresent(Added.class);
+    }
+
+    private static void checkAdded(Class<?> record) {
+        var components = Records.components(record);
+        for (int i = 0; i < components.size(); i++) {
+            var first = components.getFirst().getType();
+            boolean allowed =
+                    i > 0
+                            && i == components.size() - 1
+                            && components.get(i).getType() == Map.class
+                            && (Map.class.isAssignableFrom(first)
+                                    || Collection.class.isAssignableFrom(first))
+                            && !Message.class.isAssignableFrom(record)
+                            && Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed);
+            if (!allowed && components.get(i).isAnnotationPresent(Added.class)) {
+                throw new Ungeneratable(
+                        "@Added is misplaced in "
+                                + record.getSimpleName()
+                                + "; put it on a Map at the end of a nested record that starts with"
+                                + " a collection or map");
+            }
+        }
     }
 
     private static Part part(TypeToken<?> record, RecordComponent component) {

@@ -1,6 +1,4 @@
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -122,17 +120,24 @@ public final class ByteReader {
         int length = count(1);
         int at = bytes.position();
         bytes.position(at + length);
-        // As many characters as bytes, none of which stands for what cannot be read: all are ASCII.
-        var text = new String(bytes.array(), at, length, StandardCharsets.UTF_8);
-        if (text.length() == length && text.indexOf('\uFFFD') < 0) {
-            return text;
+        return ByteStrings.decode(bytes.array(), at, at + length);
+    }
+
+    /// Consumes the mark of a record that has an added component, if it is there.
+    public boolean extended() throws MalformedMessageException {
+        if (int32() == Integer.MIN_VALUE) {
+            return true;
         }
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes.slice(at, length)).toString();
-        } catch (CharacterCodingException e) {
-            throw new MalformedMessageException(
-                    "a text is not in UTF-8: at=" + bytes.position(), e);
+        bytes.position(bytes.position() - Integer.BYTES);
+        return false;
+    }
+
+    /// Rejects an added component that the writer would have omitted.
+    public <M extends Map<?, ?>> M nonEmpty(M added) throws MalformedMessageException {
+        if (added.isEmpty()) {
+            throw malformed("an added component is empty:");
         }
+        return added;
     }
 
     public <E extends Enum<E>> E constant(Class<E> type) throws MalformedMessageException {

@@ -1,4 +1,3 @@
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -38,6 +37,14 @@ public final class ByteWriter {
         int8((byte) tag);
     }
 
+    /// Marks a record that has an added component, with a number that is not a valid count.
+    public boolean extended(boolean extended) {
+        if (extended) {
+            int32(Integer.MIN_VALUE);
+        }
+        return extended;
+    }
+
     public void bool(boolean value) {
         int8((byte) (value ? 1 : 0));
     }
@@ -75,7 +82,7 @@ public final class ByteWriter {
     }
 
     public void string(String value) {
-        var utf8 = value.getBytes(StandardCharsets.UTF_8);
+        var utf8 = ByteStrings.encode(value);
         int32(utf8.length);
         raw(utf8);
     }

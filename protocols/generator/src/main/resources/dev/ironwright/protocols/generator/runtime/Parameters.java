@@ -1,8 +1,5 @@
 import dev.ironwright.runtime.HostName;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,19 +88,13 @@ public record Parameters(Map<String, String> texts) {
         return text.equals("true");
     }
 
-    /// The text that these bytes are in UTF-8.
-    ///
-    /// @throws IllegalArgumentException when they are none
-    public static String text(byte[] utf8) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("a request is a text in UTF-8", e);
-        }
+    /// Decodes a request, which need not be valid UTF-8.
+    public static String text(byte[] bytes) {
+        return ByteStrings.decode(bytes, 0, bytes.length);
     }
 
     public static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return ByteStrings.encode(text);
     }
 
     /// Reads the name of a constant.

@@ -1,0 +1,186 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.runtime.BadConfigurationException;
+import dev.ironwright.runtime.Client;
+import dev.ironwright.runtime.ClusterConfiguration;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.RunningServer;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/// Compares each key-value service with a map, through the Redis protocol. Each character of a
+/// string represents one byte.
+class RedisServicesTest {
+
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final String CITY = "Zürich 東京 💀";
+    private static final List<String> WORDS =
+            List.of(
+                    "",
+                    "5",
+                    "05",
+                    "-7",
+                    "2147483647",
+                    "a=b",
+                    "a%3Db",
+                    "a b\r\n\0",
+                    "nothing",
+                    "-",
+                    "\377Ga",
+                    "\303",
+                    "\251",
+                    "\355\262\200",
+                    "\300\200",
+                    "\364\220\200\200",
+                    bytes(CITY) + "\200");
+
+    @TempDir private Path folder;
+
+    private final Random random = new Random(1);
+    private final Map<String, String> expected = new HashMap<>();
+    private final List<RunningServer> servers = new ArrayList<>();
+    private HostCode code;
+    private ClusterConfiguration configuration;
+
+    @Test
+    void ironRslStoresBytes() throws Exception {
+        generate("iron-rsl");
+        var error = assertThrows(BadConfigurationException.class, () -> configure(""));
+        assertTrue(error.getMessage().endsWith("use set.application = key_value"));
+        exercise("set.application = key_value", "9=", "9");
+    }
+
+    @Test
+    void raftServiceStoresBytes() throws Exception {
+        generate("raft-service");
+        exercise("set.electionTimeout = 400", "put 9 ", "get 9");
+    }
+
+    @Test
+    void ironKvStoresAndMovesBytes() throws Exception {
+        generate("iron-kv");
+        exercise("", "9=", "9");
+        assertEquals("host1 has [9, 9000)", ask("move 9 9000 host1"));
+        compareWithMap();
+        assertEquals("12", ask("9=12"));
+        assertEquals(bulk("12"), exchange("GET 9\n"));
+    }
+
+    private void exercise(String settings, String put, String get) throws Exception {
+        configure(settings);
+        restart();
+        compareWithMap();
+        ask(put + CITY);
+        assertEquals(bulk(bytes(CITY)) + "+OK\r\n", exchange("GET 9\nset 9 'a b'\r\n"));
+        restart();
+        assertEquals("a b", ask(get));
+        compareWithMap();
+    }
+
+    private void compareWithMap() throws IOException {
+        var commands = new StringBuilder();
+        var replies = new StringBuilder();
+        for (int step = 0; step < 100; step++) {
+            var key = step < WORDS.size() ? WORDS.get(step) : word();
+            commands.append("*2\r\n" + bulk("GET") + bulk(key));
+            replies.append(expected.containsKey(key) ? bulk(expected.get(key)) : "$-1\r\n");
+            if (random.nextInt(4) == 0) {
+                commands.append("*3\r\n" + bulk("DEL") + bulk(key) + bulk(key));
+                replies.append(expected.remove(key) == null ? ":0\r\n" : ":1\r\n");
+            } else {
+                var noise = new byte[step == 20 ? 200_000 : 300];
+                random.nextBytes(noise);
+                expected.put(key, step % 5 == 0 ? new String(noise, ISO_8859_1) : word());
+                commands.append("*3\r\n" + bulk("SET") + bulk(key) + bulk(expected.get(key)));
+                replies.append("+OK\r\n");
+            }
+        }
+        assertEquals(replies.toString(), exchange(commands.toString()));
+    }
+
+    private String word() {
+        return WORDS.get(random.nextInt(WORDS.size()));
+    }
+
+    private static String bytes(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    private static String bulk(String value) {
+        return "$" + value.length() + "\r\n" + value + "\r\n";
+    }
+
+    private String exchange(String commands) throws IOException {
+        int port = configuration.redisPort(configuration.servers().get(random.nextInt(3)));
+        try (var socket = new Socket(LOOPBACK, port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(commands.getBytes(ISO_8859_1));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        }
+    }
+
+    private String ask(String request) throws Exception {
+        try (var client = Client.connect(code, configuration)) {
+            return new String(client.ask(request.getBytes(UTF_8), Duration.ofMinutes(1)), UTF_8);
+        }
+    }
+
+    private void generate(String model) throws IOException {
+        code = GeneratedServers.compile(GeneratedSamples.of(model), folder.resolve(model)).code();
+    }
+
+    private void configure(String settings) throws Exception {
+        int first = 15_000;
+        for (int port = first; port < first + 6; port++) {
+            try {
+                new ServerSocket(port, 1, LOOPBACK).close();
+            } catch (IOException _) {
+                first = port + 1;
+            }
+        }
+        var lines = new ArrayList<>(List.of(settings, "data = data", "redis = " + (first + 3)));
+        for (int i = 0; i < 3; i++) {
+            lines.add("host." + code.serverRoles().getFirst() + i + " = 127.0.0.1:" + (first + i));
+        }
+        configuration =
+                ClusterConfiguration.read(Files.write(folder.resolve("cluster.conf"), lines), code);
+    }
+
+    private void restart() throws IOException {
+        stop();
+        for (var name : configuration.servers()) {
+            servers.add(RunningServer.start(code, name, configuration, _ -> {}));
+        }
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        while (!servers.isEmpty()) {
+            servers.removeLast().close();
+        }
+    }
+}
