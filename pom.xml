@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
 
   <name>Ironwright</name>
-  <description>A desktop workbench for designing distributed protocols</description>
+  <description>A model checker and workbench for distributed protocols</description>
   <url>https://ironwright.dev</url>
   <licenses>
     <license>
@@ -32,7 +32,6 @@
   </scm>
 
   <modules>
-    <module>config/style</module>
     <module>protocols</module>
     <module>protocols/runtime</module>
     <module>protocols/loader</module>
@@ -58,6 +57,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <atlantafx.version>2.1.0</atlantafx.version>
+    <checkstyle.version>14.4.0</checkstyle.version>
     <choco.version>5.0.0</choco.version>
     <commonmark.version>0.33.0</commonmark.version>
     <elk.version>0.12.1</elk.version>
@@ -84,19 +84,19 @@
     <spark.version>4.3.0</spark.version>
     <xtext.version>2.42.0</xtext.version>
 
-    <!-- Tests of these groups wait for -Plong. -->
+    <!-- Tests with these tags run only with -Plong. -->
     <tests.excluded>long,stress</tests.excluded>
-    <!-- What a module's tests need from their JVM; the window's tests set it. -->
+    <!-- JVM options for tests; some modules override them. -->
     <tests.jvm>-ea --enable-native-access=ALL-UNNAMED</tests.jvm>
-    <!-- Test classes are shared out to as many JVMs as there are cores. -->
+    <!-- One test JVM per core. -->
     <tests.forks>1C</tests.forks>
-    <!-- Compilers and tests end before code that the slower compiler of the JVM optimizes pays off. -->
+    <!-- Default tests are too short to benefit from the optimizing compiler. -->
     <quick.jvm>-XX:TieredStopAtLevel=1</quick.jvm>
-    <!-- Modules are built side by side: no JVM has cores to spare for collecting garbage. -->
+    <!-- Modules are built in parallel, so no core is free for a parallel collector. -->
     <tests.collector>-XX:+UseSerialGC</tests.collector>
-    <!-- Programs that are run from source start with it. -->
+    <!-- The JVM for programs that the build runs. -->
     <java.command>${java.home}/bin/java</java.command>
-    <gates.warnings>true</gates.warnings>
+    <lint.warnings>true</lint.warnings>
   </properties>
 
   <dependencyManagement>
@@ -300,7 +300,7 @@
         <version>${ikonli.version}</version>
       </dependency>
 
-      <!-- What else it names is for its own build. -->
+      <!-- The excluded artifacts are needed only to build MicroRaft. -->
       <dependency>
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
@@ -339,16 +339,6 @@
         <groupId>com.google.jimfs</groupId>
         <artifactId>jimfs</artifactId>
         <version>${jimfs.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.errorprone</groupId>
-        <artifactId>error_prone_core</artifactId>
-        <version>${errorprone.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.uber.nullaway</groupId>
-        <artifactId>nullaway</artifactId>
-        <version>${nullaway.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -406,7 +396,7 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${quick.jvm} ${tests.collector} -XX:ReservedCodeCacheSize=240m ${tests.jvm}</argLine>
-            <!-- The longest tests come last by name: begun first, they do not keep one core waiting. -->
+            <!-- The longest tests sort last; starting them first balances the cores. -->
             <runOrder>reversealphabetical</runOrder>
             <forkCount>${tests.forks}</forkCount>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -417,11 +407,14 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <failOnWarning>${gates.warnings}</failOnWarning>
+            <failOnWarning>${lint.warnings}</failOnWarning>
             <showWarnings>true</showWarnings>
-            <!-- GatesTest reads this list and holds that it still refuses a raw type. -->
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-path</arg>
+              <!-- Required by Error Prone and NullAway. -->
+              <arg>-XDcompilePolicy=simple</arg>
+              <arg>--should-stop=ifError=FLOW</arg>
+              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -431,7 +424,7 @@
 
   <profiles>
     <profile>
-      <!-- Maven itself runs on an older JDK: everything else does not. ./mvnw finds a new one for both. -->
+      <!-- If Maven runs on an older JDK, compile and test with JDK 25. ./mvnw selects it for Maven too. -->
       <id>older-jdk</id>
       <activation>
         <jdk>(,25)</jdk>
@@ -461,6 +454,126 @@
       </build>
     </profile>
     <profile>
+      <!-- These tools run inside Maven and parse Java 25. -P-lint skips them. -->
+      <id>lint</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <lint.phase>validate</lint.phase>
+        <errorprone>
+          -Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*
+          -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
+          -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR
+          -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR
+          -Xep:OperatorPrecedence:OFF
+        </errorprone>
+        <errorprone.main>
+          ${errorprone} -Xep:NullAway:ERROR
+          -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true
+        </errorprone.main>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <inherited>false</inherited>
+            <configuration>
+              <lineEndings>UNIX</lineEndings>
+              <java>
+                <includes>
+                  <include>**/src/*/java/**/*.java</include>
+                  <include>course/**/*.java</include>
+                </includes>
+                <excludes>
+                  <exclude>**/target/**</exclude>
+                  <exclude>**/resources/**</exclude>
+                </excludes>
+                <googleJavaFormat>
+                  <version>${google-java-format.version}</version>
+                  <style>AOSP</style>
+                  <formatJavadoc>false</formatJavadoc>
+                  <reflowLongStrings>true</reflowLongStrings>
+                  <reorderImports>true</reorderImports>
+                </googleJavaFormat>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>${lint.phase}</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>config/checkstyle.xml</configLocation>
+              <sourceDirectories>${project.basedir}</sourceDirectories>
+              <includes>**/src/*/java/**/*.java,course/**/*.java</includes>
+              <excludes>**/target/**,**/resources/**</excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>${lint.phase}</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.main}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- ./mvnw -Plong verify: the long and the stress tests too. -->
       <id>long</id>
       <properties>
@@ -477,7 +590,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- ./mvnw -Prelease package: what Maven Central wants beside the jars, but for signatures. -->
+      <!-- ./mvnw -Prelease package: adds the source and Javadoc jars for Maven Central, unsigned. -->
       <id>release</id>
       <build>
         <plugins>
@@ -514,12 +627,14 @@
     </profile>
     <profile>
       <!--
-        What ./ironwright builds for somebody who wants to use it: no gates, since a newer JDK may warn
-        of more, and a folder of its own, so that a later verify does not take ungated classes for built.
+        The build that ./ironwright runs. It skips lint, because a newer JDK may add warnings, and has
+        its own output directory, so that a later verify does not reuse unchecked classes.
       -->
       <id>start</id>
       <properties>
-        <gates.warnings>false</gates.warnings>
+        <lint.warnings>false</lint.warnings>
+        <lint.phase>none</lint.phase>
+        <errorprone.main>-nowarn</errorprone.main>
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>

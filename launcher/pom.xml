@@ -89,16 +89,6 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.uber.nullaway</groupId>
-      <artifactId>nullaway</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -1,4 +1,4 @@
-# All long tests, the tests on Spark, and the gates on all files: nightly, and before a release.
+# All long tests and the tests on Spark: nightly, and before a release.
 name: long-tests
 on:
   schedule:
@@ -25,5 +25,4 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
-      - run: config/gates
       - run: ./mvnw -B -ntp -Pcluster verify

@@ -188,7 +188,7 @@ public final class Build {
     private int maven(Path log) throws IOException, InterruptedException {
         var command =
                 new ArrayList<>(WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("./mvnw"));
-        command.addAll(List.of("-B", "-ntp", "-Pstart", "-pl", "launcher", "-am", "package"));
+        command.addAll(List.of("-B", "-ntp", "-Pstart,-lint", "-pl", "launcher", "-am", "package"));
         var builder =
                 new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
