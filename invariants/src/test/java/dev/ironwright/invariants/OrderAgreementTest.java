@@ -12,6 +12,7 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,6 +31,12 @@ class OrderAgreementTest {
     void everyOrderFindsTheSame(Network network) {
         Agreement.ofEach(
                 Agreement.small(SEEDS, network), network, OrderAgreementTest::assertAgreement);
+    }
+
+    @Test
+    void everyOrderReportsThatAllInitialStatesArePruned() {
+        assertAgreement(Network.UNORDERED_DUPLICATING, 105);
+        assertAgreement(Network.ORDERED, 1039);
     }
 
     @Tag("long")

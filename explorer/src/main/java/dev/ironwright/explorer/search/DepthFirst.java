@@ -108,10 +108,11 @@ final class DepthFirst implements SearchAlgorithm {
     }
 
     private DepthFirstStack enterInitialStates() {
-        initial.addAll(tables.initial(this::goOn));
+        initial.addAll(tables.initial(this::withinLimits));
         var initialStateFilter = new InitialStateFilter(tables, monitor, findings, worker.tally());
         for (int i = 0; i < initial.size(); i++) {
-            if (!goOn()) {
+            // As in every search order, all initial states are checked, even after a violation.
+            if (!withinLimits()) {
                 throw new CutException();
             }
             var state = initial.get(i);
@@ -131,11 +132,15 @@ final class DepthFirst implements SearchAlgorithm {
     private boolean goOn() {
         boolean enough =
                 plan.order() == Order.DEPTH_FIRST ? findings.any() : findings.failure().isPresent();
-        if (!enough && asked++ % ASKED_EACH == 0) {
+        return !enough && withinLimits();
+    }
+
+    private boolean withinLimits() {
+        if (asked++ % ASKED_EACH == 0) {
             control.proceed();
             limits.look();
         }
-        return !enough && !over && limits.met().isEmpty();
+        return !over && limits.met().isEmpty();
     }
 
     private void tick() {
