@@ -32,8 +32,11 @@ public final class IronKv
                         .hosts(Client.class, bounds.clients(), at -> Outcome.to(Client.FIRST))
                         .hosts(Administrator.class, 1, at -> Outcome.to(Administrator.FIRST))
                         .programs(Visitor.class, Client.class, Administrator.class)
-                        .ghost(Deliveries.none(bounds))
-                        .symmetric(Client.class);
+                        .ghost(Deliveries.none(bounds));
+        // A history lists its clients by number.
+        if (!bounds.recordsHistory()) {
+            setup = setup.symmetric(Client.class);
+        }
         return bounds.lossy()
                 ? setup.over(Network.UNORDERED_LOSSY).roundRobin().fairDelivery()
                 : setup.over(Network.UNORDERED_DUPLICATING);

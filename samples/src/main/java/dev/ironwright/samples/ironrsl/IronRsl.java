@@ -227,8 +227,8 @@ public final class IronRsl
                         .ghost(Observer.of(bounds))
                         .over(Network.UNORDERED_DUPLICATING);
         var lively = bounds.fair() ? withLivenessAssumptions(setup) : setup;
-        // A client puts its own number into what it asks a key-value store for.
-        return bounds.parameters().application() == Application.KEY_VALUE
+        // Key-value requests and histories identify a client by its number.
+        return bounds.parameters().application() == Application.KEY_VALUE || bounds.recordsHistory()
                 ? lively
                 : lively.symmetric(Client.class);
     }
