@@ -12,4 +12,8 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Running {
     String value();
+
+    /// For a parameter that was added later: the value with which older journals are replayed.
+    /// Defaults to [#value].
+    String before() default "";
 }

@@ -38,7 +38,11 @@ enum Change {
     /// Server, number: the next message that comes from it has this number, for others are lost.
     SKIPPED_TO(14),
     /// How many messages were ever sent to servers: tells whether the host does the same again.
-    SENT(15);
+    SENT(15),
+    /// 4 bytes: the digest of the messages sent during this frame.
+    OUTPUT_DIGEST(30),
+    /// 4 bytes: the digest of the host's state.
+    STATE_DIGEST(31);
 
     private static final Change[] ALL = values();
 
@@ -49,9 +53,11 @@ enum Change {
     }
 
     static Change of(int code) throws IOException {
-        if (code < 1 || code > ALL.length) {
-            throw new IOException("there is no such change: code=" + code);
+        for (var change : ALL) {
+            if (change.code == code) {
+                return change;
+            }
         }
-        return ALL[code - 1];
+        throw new IOException("there is no such change: code=" + code);
     }
 }

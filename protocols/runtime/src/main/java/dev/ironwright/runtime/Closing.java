@@ -18,7 +18,7 @@ enum Closing {
     BAD_FRAME,
     /// It did not begin with a hello of this version, in time.
     NO_HELLO,
-    /// The other side belongs to another protocol or cluster, or has other parameters.
+    /// The other side belongs to another protocol or cluster.
     OTHER_CLUSTER,
     /// The other side has a name that is not its own.
     WRONG_NAME,

@@ -29,9 +29,13 @@ final class DurableHost {
     private boolean hasNews;
 
     final WaitingPackets waiting = new WaitingPackets();
+    final ReplayDigests digests = new ReplayDigests();
     Host host;
     long time;
     long sent;
+
+    /// See [Upgrade#BASELINE]; empty if the code has never changed.
+    String baseline = "";
 
     /// A host that starts for the first time.
     DurableHost(HostSetup setup) {
@@ -43,6 +47,21 @@ final class DurableHost {
         self = all.get(setup.hosts().indexOf(setup.self()));
         host = setup.start();
         drain();
+        digests.takeOutput();
+    }
+
+    /// Starts over with the parameters of a journal, before that journal is replayed.
+    void reset(HostSetup previous) {
+        all.forEach(peer -> peer.outbox.restore(1, List.of()));
+        replies.clear();
+        sent = 0;
+        host = previous.start();
+        drain();
+        digests.takeOutput();
+    }
+
+    HostSetup setup() {
+        return setup;
     }
 
     /// What to do with all that a journal has kept.
@@ -162,6 +181,7 @@ final class DurableHost {
         var messages = host.drain();
         for (var message : messages) {
             var peer = peers.get(message.to());
+            digests.add(message, peer != null);
             if (message.message().length > Link.MOST_BYTES) {
                 oversized++;
             } else if (peer == null) {

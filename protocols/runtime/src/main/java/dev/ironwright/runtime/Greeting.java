@@ -121,7 +121,7 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
         same("protocol", cluster.protocol, other.cluster.protocol);
         same("cluster", cluster.name, other.cluster.name);
         same("servers", cluster.servers, other.cluster.servers);
-        same("parameters", cluster.parameters.toString(), other.cluster.parameters.toString());
+        // Servers compare parameters in their Handshake, where tuning parameters are exempt.
     }
 
     /// Verifies that the one who listens is the one that was called.

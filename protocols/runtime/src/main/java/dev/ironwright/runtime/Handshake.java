@@ -1,5 +1,6 @@
 package dev.ironwright.runtime;
 
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// Makes sure on each connection that a server is who it was, and has forgotten nothing.
@@ -84,7 +85,8 @@ final class Handshake {
                 anew ? 0 : peer.incarnation,
                 anew ? 0 : peer.outbox.end() - 1,
                 anew ? 0 : peer.received,
-                anew ? 0 : peer.acknowledged);
+                anew ? 0 : peer.acknowledged,
+                PeerProfile.of(host, incarnation));
     }
 
     /// Hears a hello.
@@ -106,6 +108,9 @@ final class Handshake {
         }
         boolean news = !heard;
         if (news) {
+            if (!isCompatible(hello)) {
+                return false;
+            }
             checkSelf(hello);
             if (!isAccepted(hello)) {
                 return false;
@@ -114,6 +119,25 @@ final class Handshake {
         }
         helloAt = hello.heard() ? Long.MAX_VALUE : host.time;
         return news;
+    }
+
+    /// A foreign server's claims about this one do not count, unless a majority is foreign.
+    private boolean isCompatible(Hello hello) {
+        var profile = PeerProfile.of(host, incarnation);
+        peer.foreign =
+                profile.isForeign(hello.profile())
+                        && !options.admitted().contains(hello.incarnation());
+        if (2 * host.peers().stream().filter(each -> each.foreign).count() > host.peers().size()) {
+            throw new HostStoppedException(
+                    "this server's data directory belongs to another cluster than the majority's."
+                            + " Start it with its own directory, or replace the member.");
+        }
+        var problem =
+                peer.foreign
+                        ? Optional.of("its data directory belongs to another cluster.")
+                        : profile.mismatch(hello.profile());
+        problem.ifPresent(why -> reject("%s is rejected: %s".formatted(peer.name, why)));
+        return problem.isEmpty();
     }
 
     private void checkSelf(Hello hello) {
@@ -152,16 +176,17 @@ final class Handshake {
         return true;
     }
 
-    /// The other is told once, and then as often as any that does not answer.
     private boolean refuse(String why) {
+        reject("%s has forgotten what it promised, and is refused: %s".formatted(peer.name, why));
+        return false;
+    }
+
+    /// Reports a rejection once per connection.
+    private void reject(String report) {
         if (!refused) {
             refused = true;
             helloAt = host.time;
-            options.reports()
-                    .accept(
-                            "%s has forgotten what it promised, and is refused: %s"
-                                    .formatted(peer.name, why));
+            options.reports().accept(report);
         }
-        return false;
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 /// @param sent the number of the last message ever sent to the other
 /// @param received the number of the last message that came from the other
 /// @param acknowledged the number of the last message that the other said to have on disk
+/// @param profile the sender's cluster and code
 record Hello(
         int connection,
         int echo,
@@ -20,10 +21,11 @@ record Hello(
         long met,
         long sent,
         long received,
-        long acknowledged) {
+        long acknowledged,
+        PeerProfile profile) {
 
     /// Another number when frames are written in another way.
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     byte[] write() {
         return new ByteWriter(64)
@@ -37,6 +39,7 @@ record Hello(
                 .putNumber(sent)
                 .putNumber(received)
                 .putNumber(acknowledged)
+                .putBytes(profile.write())
                 .finish();
     }
 
@@ -55,6 +58,7 @@ record Hello(
                 in.readLong(),
                 in.readNumber(),
                 in.readNumber(),
-                in.readNumber());
+                in.readNumber(),
+                PeerProfile.read(in.readBytes()));
     }
 }

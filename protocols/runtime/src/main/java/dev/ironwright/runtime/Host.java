@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// One host of a protocol, as generated. It does what it is told, at once, and remembers the rest.
@@ -50,4 +51,10 @@ public interface Host {
 
     /// The fields of the state as short texts, for people.
     Map<String, String> fields();
+
+    /// Returns the saved form of the host's replicated `StateMachine`, if it has one. Servers
+    /// must agree on it at the moment when their code is upgraded.
+    default Optional<String> stateMachine() {
+        return Optional.empty();
+    }
 }

@@ -17,6 +17,21 @@ public interface HostCode {
     /// The parameters that a configuration may set, with their defaults.
     Map<String, String> parameters();
 
+    /// Returns the parameters that may change between restarts and differ between servers.
+    default List<String> tuningParameters() {
+        return List.of();
+    }
+
+    /// Returns the values with which to replay journals that predate these parameters.
+    default Map<String, String> legacyParameters() {
+        return Map.of();
+    }
+
+    /// Identifies the code. Only code with the same digest may replay a journal or be a peer.
+    default String codeDigest() {
+        return CodeDigest.of(getClass());
+    }
+
     /// False when the protocol was checked only where every packet arrives.
     boolean toleratesLoss();
 
@@ -37,6 +52,14 @@ public interface HostCode {
     /// @throws IOException when these bytes are no such state
     Host restore(HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state)
             throws IOException;
+
+    /// Like [#restore], but the state may lack trailing components, which get their initial
+    /// values. The caller must have verified the snapshot's checksum and owner.
+    default Host restoreSnapshot(
+            HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state)
+            throws IOException {
+        return restore(self, hosts, parameters, state);
+    }
 
     /// A conversation of one client, when the protocol serves clients.
     ///

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.disk.Journal;
+import dev.ironwright.runtime.disk.NoJournal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +92,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             Transport transport,
             Counters counters)
             throws IOException {
+        var _ = setup.code().codeDigest(); // Cached now, so that no handshake waits for it.
         var host = new DurableHost(setup);
         journal.replay(host.replay());
         return new HostLoop(setup, host, options, journal, transport, counters);
@@ -155,7 +157,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             send();
         }
         if (writing == null && journal.wantsSnapshot()) {
-            snapshot = host.state();
+            snapshot = Snapshots.capture(host, options.reports());
             write();
             finishWriting();
         }
@@ -275,6 +277,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             return;
         }
         writingSince = System.nanoTime();
+        if (!(journal instanceof NoJournal)) {
+            host.digests.append(host.log(), host.host);
+        }
         var changes = host.log().take(host.sent);
         counters.add(Count.JOURNAL_BYTES, changes.remaining());
         counters.add(Count.SYNCS);
@@ -350,12 +355,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return writing != null;
     }
 
-    /// Writes what is not on disk yet, and closes the journal.
+    /// Writes a snapshot, so that the next start replays nothing, and closes the journal.
     @Override
     public void close() throws IOException {
         try (journal) {
             if (stopped == null) {
                 writeAll();
+                journal.snapshot(Snapshots.capture(host, options.reports()));
             }
         }
     }

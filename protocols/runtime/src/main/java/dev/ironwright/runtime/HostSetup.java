@@ -35,15 +35,28 @@ public record HostSetup(
     }
 
     Host restore(byte[] state) throws IOException {
-        return code.restore(self, hosts, parameters, state);
+        return Snapshots.withLargeStack(() -> code.restoreSnapshot(self, hosts, parameters, state));
     }
 
-    /// What a folder on disk belongs to: a journal fits only a host of which all of this is the same.
-    public Map<String, String> identity() {
+    /// Returns a mutable copy of the parameters, including defaults.
+    Map<String, String> allParameters() {
         var all = new TreeMap<>(code.parameters());
         all.putAll(parameters);
-        var identity = new TreeMap<String, String>();
-        all.forEach((name, value) -> identity.put("parameter " + name, value));
+        return all;
+    }
+
+    /// Returns [#identity()] with the name of the cluster.
+    Map<String, String> identity(String cluster) {
+        var identity = identity();
+        identity.put("cluster", cluster);
+        return identity;
+    }
+
+    /// Returns the properties of a data directory: its owner, code, parameters and stored types.
+    public Map<String, String> identity() {
+        var identity = new TreeMap<>(StoredTypes.of(start()));
+        allParameters().forEach((name, value) -> identity.put(Upgrade.PARAMETER + name, value));
+        identity.put(Upgrade.CODE, code.codeDigest());
         identity.put("format", FORMAT);
         identity.put("protocol", code.protocol());
         identity.put("host", self.toString());

@@ -49,6 +49,7 @@ final class HostTurn {
             }
             news = false;
         }
+        host.drain(); // A frame accounts for all messages of its steps.
         unsettled++;
         return !host.self().outbox.isEmpty() || unsettled < RESTLESS;
     }

@@ -19,6 +19,9 @@ final class Peer {
     /// The number of the last message that it has on disk.
     long acknowledged;
 
+    /// Whether its last hello came from another cluster. Not stored.
+    boolean foreign;
+
     Peer(HostName name, int index) {
         this.name = name;
         this.index = index;

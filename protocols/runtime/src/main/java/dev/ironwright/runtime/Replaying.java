@@ -5,16 +5,43 @@ import dev.ironwright.runtime.disk.Journal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
 
 /// Makes a host again what it was, from what its journal has kept.
 final class Replaying implements Journal.Replay {
 
     private final DurableHost durable;
-    private final HostSetup setup;
+    private HostSetup setup;
+    private Upgrade upgrade;
 
     Replaying(DurableHost durable, HostSetup setup) {
         this.durable = durable;
         this.setup = setup;
+        upgrade = new Upgrade(setup, Map.of(), Map.of(), false);
+    }
+
+    @Override
+    public void begin(Map<String, String> stored, Map<String, String> wanted, boolean forced)
+            throws IOException {
+        upgrade = new Upgrade(setup, stored, wanted, forced);
+        upgrade.check();
+        if (!stored.equals(wanted)) {
+            setup = upgrade.previous();
+            durable.reset(setup);
+        }
+    }
+
+    @Override
+    public Optional<Journal.Migration> finish() throws IOException {
+        var properties = upgrade.properties(durable.host);
+        durable.baseline = properties.getOrDefault(Upgrade.BASELINE, "");
+        if (properties.equals(upgrade.stored()) && !upgrade.forced()) {
+            return Optional.empty();
+        }
+        var state = Snapshots.verified(durable.state(), durable.setup());
+        durable.host = durable.setup().restore(ReplayDigests.encode(durable.host));
+        return Optional.of(new Journal.Migration(properties, state));
     }
 
     @Override
@@ -25,6 +52,7 @@ final class Replaying implements Journal.Replay {
 
     @Override
     public void changes(ByteBuffer changes) throws IOException {
+        upgrade.checkReplay();
         var in = new ByteReader(changes);
         while (in.hasMore()) {
             repeat(Change.of(in.read()), in);
@@ -33,6 +61,7 @@ final class Replaying implements Journal.Replay {
             durable.drain();
         }
         durable.takeReplies();
+        durable.digests.takeOutput();
         durable.log().begin(durable.time);
     }
 
@@ -52,6 +81,12 @@ final class Replaying implements Journal.Replay {
             case ACKNOWLEDGED -> durable.acknowledge(peer(in), in.readNumber());
             case LOST -> durable.lose(peer(in), in.readNumber());
             case SKIPPED_TO -> durable.skipTo(peer(in), in.readNumber());
+            case OUTPUT_DIGEST -> verify("output", in.readFixedInt(), durable.digests.takeOutput());
+            case STATE_DIGEST ->
+                    verify(
+                            "state",
+                            in.readFixedInt(),
+                            ReplayDigests.unordered(ReplayDigests.encode(durable.host)));
             case SENT -> expect(in.readNumber(), durable.sent);
         }
     }
@@ -86,10 +121,18 @@ final class Replaying implements Journal.Replay {
         return durable.peers().get(server - 1);
     }
 
+    private void verify(String subject, int stored, int replayed) throws IOException {
+        if (stored != replayed && !upgrade.forced()) {
+            throw new IOException(
+                    "replaying the journal produced different %s than the original run. The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
+                            .formatted(subject, setup.self()));
+        }
+    }
+
     private static void expect(Object was, Object is) throws IOException {
         if (!was.equals(is)) {
             throw new IOException(
-                    "the host does not do again what it did, so the program is another one than that which wrote its folder: was=%s is=%s"
+                    "replaying the journal diverged from the original run: was=%s is=%s. Start the server with the code that wrote the journal."
                             .formatted(was, is));
         }
     }

@@ -83,7 +83,7 @@ public final class RunningServer implements AutoCloseable {
                     new HostSetup(code, self, configuration.servers(), configuration.parameters());
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(self.toString());
-                journal = DiskJournal.open(folder, setup.identity());
+                journal = DiskJournal.open(folder, setup.identity(configuration.name()));
             }
             var open = new Open(transport, journal, new Counters());
             var options = LoopOptions.defaults(reports);

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Running;
+import dev.ironwright.protocols.Tuning;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ public record Bounds(
         @Default("true") @Running("false") boolean ignores,
         @Default("true") boolean acks,
         @Default("free") Scheduler scheduler,
-        @Default("1") @Range(min = 1, max = 100) int resendEvery,
+        @Default("1") @Range(min = 1, max = 100) @Tuning int resendEvery,
         @Default("9") @Running("2147483647") @Range(min = 0) int maxSeqno,
         @Default("99") @Running("2147483647") @Range(min = 4) int maxDelegations,
         @Default("62") @Running("50000") @Range(min = 0) int maxHashtableSize,

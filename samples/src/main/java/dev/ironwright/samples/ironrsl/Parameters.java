@@ -4,6 +4,7 @@ import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Running;
+import dev.ironwright.protocols.Tuning;
 
 import java.util.List;
 import java.util.function.Supplier;
@@ -29,16 +30,16 @@ import java.util.function.Supplier;
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
-        @Default("1") @Running("5000") @Range(min = 1) int maxLogLength,
-        @Default("1") @Running("100") @Range(min = 1) int maxBatchSize,
-        @Default("0") @Range(min = 0) long maxBatchDelay,
-        @Default("1") @Running("1000") @Range(min = 1) long baselineViewTimeoutPeriod,
-        @Default("1") @Running("100") @Range(min = 1) long heartbeatPeriod,
+        @Default("1") @Running("5000") @Range(min = 1) @Tuning int maxLogLength,
+        @Default("1") @Running("100") @Range(min = 1) @Tuning int maxBatchSize,
+        @Default("0") @Range(min = 0) @Tuning long maxBatchDelay,
+        @Default("1") @Running("1000") @Range(min = 1) @Tuning long baselineViewTimeoutPeriod,
+        @Default("1") @Running("100") @Range(min = 1) @Tuning long heartbeatPeriod,
         @Default("2") @Running("9223372036854775807") @Range(min = 2) long maxIntegerVal,
         @Default("false") boolean cacheForgets,
-        @Default("9") @Running("1000000") @Range(min = 1) int maxRequestSize,
+        @Default("9") @Running("1000000") @Range(min = 1) @Tuning int maxRequestSize,
         @Default("false") @Running("true") boolean catchesUp,
-        @Default("1") @Running("30") @Range(min = 1) int catchUpPause,
+        @Default("1") @Running("30") @Range(min = 1) @Tuning int catchUpPause,
         @Default("0") @Running("100000") @Range(min = 0) int rememberedClients,
         @Default("false") @Running("true") boolean restsWhenIdle) {
 

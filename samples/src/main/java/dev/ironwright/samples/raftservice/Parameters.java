@@ -15,11 +15,12 @@ import dev.ironwright.protocols.*;
 /// @param batchSize how many entries one message carries
 public record Parameters(
         @Default("2") @Running("3") @Range(min = 1, max = 9) int members,
-        @Default("0") @Running("1000") @Range(min = 0, max = 3_600_000) long electionTimeout,
-        @Default("1") @Running("100") @Range(min = 0, max = 3_600_000) long heartbeatPeriod,
-        @Default("false") @Running("true") boolean preVote,
-        @Default("1000") @Running("10000") @Range(min = 0, max = 1_000_000) int logLength,
-        @Default("100") @Range(min = 1, max = 10_000) int batchSize) {
+        @Default("0") @Running("1000") @Range(min = 0, max = 3_600_000) @Tuning
+                long electionTimeout,
+        @Default("1") @Running("100") @Range(min = 0, max = 3_600_000) @Tuning long heartbeatPeriod,
+        @Default("false") @Running("true") @Tuning boolean preVote,
+        @Default("1000") @Running("10000") @Range(min = 0, max = 1_000_000) @Tuning int logLength,
+        @Default("100") @Range(min = 1, max = 10_000) @Tuning int batchSize) {
 
     /// How long this server waits for a leader: no two wait equally long, so one stands first.
     long patience(Local at) {

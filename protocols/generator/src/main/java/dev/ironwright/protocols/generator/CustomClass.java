@@ -1,10 +1,14 @@
 package dev.ironwright.protocols.generator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.generator.compile.Classpath;
 import dev.ironwright.protocols.generator.compile.Compiled;
+import dev.ironwright.protocols.generator.compile.ExactText;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.loader.TextFile;
 
 import java.io.File;
@@ -12,10 +16,12 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -37,7 +43,8 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
         if (!Files.isRegularFile(source)) {
             throw new GenerationException("there is no such file: " + source);
         }
-        return of(service, places, source, TextFile.read(source));
+        var collections = service.substring(0, service.lastIndexOf('.')) + ".runtime";
+        return of(service, places, source, TextFile.read(source), collections);
     }
 
     /// The same class for the model that the code was generated from, which has the interface too.
@@ -59,7 +66,8 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                         model.getPackageName() + service.substring(end),
                         List.of(Classpath.placeOf(model), Classpath.placeOf(Protocol.class)),
                         source,
-                        text);
+                        text,
+                        StableSet.class.getPackageName());
         if (!custom.isRecord) {
             throw new GenerationException(
                     "steps are followed with a class that is a record, since they are compared by"
@@ -69,10 +77,18 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
         return custom;
     }
 
-    private static CustomClass of(String service, List<Path> places, Path source, String text)
+    private static CustomClass of(
+            String service, List<Path> places, Path source, String text, String collections)
             throws IOException {
-        var compiled =
-                InMemory.compile(Map.of(source.getFileName().toString(), text), options(places));
+        var sources = Map.of(source.getFileName().toString(), text);
+        var options = options(places);
+        var compiled = InMemory.compile(sources, options);
+        if (compiled.errors().isEmpty()) {
+            var stable = ExactText.withStableCollections(sources, options, collections);
+            if (!stable.equals(sources)) {
+                compiled = InMemory.compile(stable, options);
+            }
+        }
         if (!compiled.errors().isEmpty()) {
             throw new GenerationException(
                     compiled.errors().stream()
@@ -100,7 +116,11 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
         var folder = places.getLast().resolve(SERVICES);
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
-                return files.findFirst().orElseThrow().getFileName().toString();
+                return files.filter(file -> !file.toString().endsWith(".new"))
+                        .findFirst()
+                        .orElseThrow()
+                        .getFileName()
+                        .toString();
             }
         }
         throw new GenerationException(
@@ -136,11 +156,16 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     void writeTo(Path folder) throws IOException {
         for (var each : classes.entrySet()) {
             var file = folder.resolve(each.getKey().replace('.', '/') + ".class");
-            Files.createDirectories(file.getParent());
-            Files.write(file, each.getValue());
+            replace(file, each.getValue());
         }
         var file = folder.resolve(SERVICES).resolve(service);
+        replace(file, (name + "\n").getBytes(UTF_8));
+    }
+
+    /// Writes atomically, because another server may be loading or hashing the same file.
+    static void replace(Path file, byte[] bytes) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, name + "\n");
+        var temporary = Files.write(file.resolveSibling(UUID.randomUUID() + ".new"), bytes);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

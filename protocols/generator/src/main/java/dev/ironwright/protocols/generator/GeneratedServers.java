@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -12,7 +14,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,14 +94,12 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         }
         for (var each : compiled.classes().entrySet()) {
             var file = classes.resolve(each.getKey().replace('.', '/') + ".class");
-            Files.createDirectories(file.getParent());
-            Files.write(file, each.getValue());
+            CustomClass.replace(file, each.getValue());
         }
         for (var each : project.files()) {
             if (each.path().startsWith(RESOURCES)) {
                 var file = classes.resolve(each.path().substring(RESOURCES.length()));
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, each.text());
+                CustomClass.replace(file, each.text().getBytes(UTF_8));
             }
         }
         return new GeneratedServers(instance(List.of(classes), name), List.of(classes));
@@ -121,8 +120,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         var project = Generator.generate(loaded);
         var servers = compile(project, folder);
         // Written last, and only then seen by others.
-        Files.writeString(folder.resolve("server.new"), project.server().orElseThrow());
-        Files.move(folder.resolve("server.new"), mark, StandardCopyOption.REPLACE_EXISTING);
+        CustomClass.replace(mark, project.server().orElseThrow().getBytes(UTF_8));
         return servers;
     }
 

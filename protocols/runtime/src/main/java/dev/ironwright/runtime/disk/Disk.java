@@ -19,6 +19,13 @@ public interface Disk extends Closeable {
     /// A new, empty file; one of the same name is gone.
     Output create(String name) throws IOException;
 
+    /// Creates a file or replaces its contents by as many bytes, without syncing.
+    default void overwrite(String name, ByteBuffer bytes) throws IOException {
+        try (var file = create(name)) {
+            file.write(bytes);
+        }
+    }
+
     /// Cuts the end of a file off. When this returns, that is on disk.
     void cut(String name, long length) throws IOException;
 

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -30,7 +31,11 @@ public final class DiskJournal implements Journal {
     /// Larger buffers are not kept.
     private static final int KEPT_BUFFER = 1 << 20;
 
+    /// The operator creates this file to disable the compatibility checks for one start.
+    private static final String FORCE = "force-recovery";
+
     private final Disk disk;
+    private final Map<String, String> wanted;
     private final Identity identity;
     private final long snapshotBytes;
     private final Executor background;
@@ -48,7 +53,13 @@ public final class DiskJournal implements Journal {
     private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
 
-    private DiskJournal(Disk disk, Identity identity, long snapshotBytes, Executor background) {
+    private DiskJournal(
+            Disk disk,
+            Identity identity,
+            Map<String, String> wanted,
+            long snapshotBytes,
+            Executor background) {
+        this.wanted = wanted;
         this.disk = disk;
         this.identity = identity;
         this.snapshotBytes = snapshotBytes;
@@ -93,7 +104,7 @@ public final class DiskJournal implements Journal {
                 disk.names().contains(Identity.FILE)
                         ? Identity.read(disk, properties)
                         : begin(disk, new Identity(random.nextLong() | 1, properties));
-        return new DiskJournal(disk, identity, snapshotBytes, background);
+        return new DiskJournal(disk, identity, properties, snapshotBytes, background);
     }
 
     private static Identity begin(Disk disk, Identity identity) throws IOException {
@@ -126,12 +137,26 @@ public final class DiskJournal implements Journal {
 
     @Override
     public void replay(Replay replay) throws IOException {
+        boolean forced = disk.names().contains(FORCE);
+        replay.begin(identity.properties(), wanted, forced);
         var recovery = new Recovery(disk, incarnation(), replay);
         recovery.run();
         next = recovery.next();
         bytes = recovery.bytes();
         stateBytes = recovery.stateBytes();
         file = create(disk, Recovery.name(Recovery.JOURNAL, next), incarnation());
+        var migration = replay.finish();
+        if (migration.isPresent()) {
+            // No frame may outlive the properties under which it was written.
+            writeSnapshot(next, migration.get().state());
+            disk.forceNames();
+            new Identity(incarnation(), migration.get().properties()).write(disk);
+            bytes = 0;
+        }
+        if (forced) {
+            disk.delete(FORCE);
+            disk.forceNames();
+        }
     }
 
     @Override
@@ -161,6 +186,7 @@ public final class DiskJournal implements Journal {
         room -= length;
         to.write(buffer.flip());
         to.force();
+        CommitMark.write(disk, incarnation(), number);
     }
 
     /// Something that writes.
@@ -204,7 +230,14 @@ public final class DiskJournal implements Journal {
         bytes = 0;
         room = 0;
         long number = next;
-        snapshot = inBackground(() -> writeSnapshot(number, state.get()));
+        snapshot =
+                inBackground(() -> {
+                    try {
+                        writeSnapshot(number, state.get());
+                    } catch (CancellationException _) {
+                        // The previous snapshot and the journals still hold the state.
+                    }
+                });
     }
 
     private void writeSnapshot(long number, byte[] state) throws IOException {
@@ -216,6 +249,13 @@ public final class DiskJournal implements Journal {
             FrameFile.put(frame, number, ByteBuffer.wrap(state));
             to.write(frame.flip());
             to.force();
+        }
+        var stored = ByteBuffer.wrap(disk.read(name + Recovery.UNFINISHED));
+        if (!FrameFile.faultOfHeader(stored, incarnation()).isEmpty()
+                || FrameFile.payload(stored, FrameFile.HEADER, number) == null) {
+            throw new IOException(
+                    "a snapshot was damaged while being written. Check the disk of "
+                            + disk.place());
         }
         disk.rename(name + Recovery.UNFINISHED, name);
         disk.forceNames();

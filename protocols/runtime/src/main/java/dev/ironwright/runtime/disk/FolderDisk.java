@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// A folder of the file system, which one process uses at a time.
 public final class FolderDisk implements Disk {
@@ -17,6 +19,7 @@ public final class FolderDisk implements Disk {
 
     private final Path folder;
     private final FileChannel lock;
+    private final Map<String, FileChannel> overwritten = new ConcurrentHashMap<>();
 
     private FolderDisk(Path folder, FileChannel lock) {
         this.folder = folder;
@@ -68,6 +71,22 @@ public final class FolderDisk implements Disk {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE));
+    }
+
+    @Override
+    public void overwrite(String name, ByteBuffer bytes) throws IOException {
+        var file = overwritten.get(name);
+        if (file == null) {
+            file =
+                    FileChannel.open(
+                            folder.resolve(name),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE);
+            overwritten.put(name, file);
+        }
+        for (long offset = 0; bytes.hasRemaining(); ) {
+            offset += file.write(bytes, offset);
+        }
     }
 
     @Override
@@ -124,7 +143,11 @@ public final class FolderDisk implements Disk {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        try (lock) {
+            for (var file : overwritten.values()) {
+                file.close();
+            }
+        }
     }
 
     private static final class FileOutput implements Output {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
@@ -28,6 +29,10 @@ record Identity(long incarnation, Map<String, String> properties) {
     private static final String FIRST = "ironwright 1\n";
     private static final String INCARNATION = "incarnation ";
     private static final String SUM = "crc32c ";
+
+    /// Properties that [Journal.Replay#begin] checks, because some changes are allowed.
+    private static final Pattern VERSIONED =
+            Pattern.compile("code|cluster|(parameter|type|upgrade) .*");
 
     void write(Disk disk) throws IOException {
         var text =
@@ -77,9 +82,10 @@ record Identity(long incarnation, Map<String, String> properties) {
         var names = new TreeSet<>(found.keySet());
         names.addAll(wanted.keySet());
         for (var name : names) {
-            if (!Objects.equals(found.get(name), wanted.get(name))) {
+            if (!VERSIONED.matcher(name).matches()
+                    && !Objects.equals(found.get(name), wanted.get(name))) {
                 throw new IOException(
-                        "the folder belongs to another host, or was begun with other parameters: folder=%s %s=%s wanted=%s"
+                        "the folder belongs to another host or protocol: folder=%s %s=%s wanted=%s"
                                 .formatted(disk.place(), name, found.get(name), wanted.get(name)));
             }
         }

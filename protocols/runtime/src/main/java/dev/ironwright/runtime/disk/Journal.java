@@ -3,6 +3,8 @@ package dev.ironwright.runtime.disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -30,11 +32,28 @@ public interface Journal extends Closeable {
 
     /// Begins a snapshot, which takes the place of all that was written so far once it is on disk.
     ///
-    /// @param state gives the bytes, later and on another thread
+    /// @param state gives the bytes, later and on another thread; it may throw a
+    ///     [java.util.concurrent.CancellationException] to keep the journal instead
     void snapshot(Supplier<byte[]> state) throws IOException;
 
     /// Hears what was kept: at most one snapshot, then the changes since, in the order written.
     interface Replay {
+
+        /// Receives the directory's properties before any data. By default, they must not change.
+        ///
+        /// @param forced whether the operator has disabled compatibility checks for this start
+        default void begin(Map<String, String> stored, Map<String, String> wanted, boolean forced)
+                throws IOException {
+            if (!stored.equals(wanted)) {
+                throw new IOException(
+                        "the data directory was written with other code or parameters");
+            }
+        }
+
+        /// Ends the replay, and returns a migration if the properties have to change.
+        default Optional<Migration> finish() throws IOException {
+            return Optional.empty();
+        }
 
         /// The state to begin with.
         void snapshot(byte[] state) throws IOException;
@@ -42,4 +61,9 @@ public interface Journal extends Closeable {
         /// Changes as they were written at once.
         void changes(ByteBuffer changes) throws IOException;
     }
+
+    /// New properties of a directory, and the snapshot that replaces its journal.
+    record Migration(
+            Map<String, String> properties,
+            @SuppressWarnings("ArrayRecordComponent") byte[] state) {}
 }

@@ -17,6 +17,7 @@ final class Recovery {
     private long next = 1;
     private long bytes;
     private long stateBytes;
+    private long committed;
 
     Recovery(Disk disk, long incarnation, Journal.Replay replay) {
         this.disk = disk;
@@ -59,6 +60,7 @@ final class Recovery {
 
     /// Tells all, and cuts off what a crash left unfinished.
     void run() throws IOException {
+        committed = CommitMark.read(disk, incarnation);
         var names = disk.names();
         for (var name : names) {
             if (name.endsWith(UNFINISHED)) {
@@ -78,6 +80,12 @@ final class Recovery {
         }
         for (int i = first; i < journals.size(); i++) {
             readJournal(journals.get(i), i == journals.size() - 1);
+        }
+        if (next <= committed) {
+            throw damaged(
+                    journals.getLast(),
+                    disk.read(journals.getLast()).length,
+                    "synced frames %d to %d are missing".formatted(next, committed));
         }
     }
 
@@ -108,7 +116,7 @@ final class Recovery {
         long number = number(JOURNAL, name);
         if (number > next) {
             throw new IOException(
-                    "a journal is missing or ends too early: folder=%s frame=%d next file=%s"
+                    "a snapshot or journal is missing or truncated: folder=%s frame=%d next file=%s. Restore the file, or replace the host."
                             .formatted(disk.place(), next, name));
         }
         if (last && file.limit() <= FrameFile.HEADER) {
@@ -122,11 +130,10 @@ final class Recovery {
         while (at < file.limit()) {
             var payload = FrameFile.payload(file, at, number);
             if (payload == null) {
-                if (!last || FrameFile.isFollowed(file, at, number + 1)) {
+                if (!last || number <= committed || FrameFile.isFollowed(file, at, number + 1)) {
                     throw damaged(name, at, "a frame is not what was written");
                 }
                 preserveTail(name, file.slice(at, file.limit() - at));
-                disk.cut(name, at);
                 break;
             }
             at += FrameFile.frameBytes(payload.limit());
@@ -135,6 +142,10 @@ final class Recovery {
                 next++;
             }
             number++;
+        }
+        if (last && next > committed) {
+            // This also syncs a frame that a killed process left in the page cache.
+            disk.cut(name, at);
         }
         bytes += at;
     }

@@ -33,6 +33,11 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private final Flaw flaw;
     private final Optional<Path> folder;
     private SimulatedDisk disk;
+    private @Nullable RecoveryFaults recoveryFaults;
+
+    /// Its own disk, while it runs on that of another cluster.
+    private @Nullable SimulatedDisk ownDisk;
+
     private @Nullable HostLoop loop;
     private @Nullable StepLog log;
     private long nextTurn = Long.MAX_VALUE;
@@ -171,6 +176,11 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     /// A full disk may stop a host, which then finds room again. Nothing else may.
     private void stopped(Exception e) {
+        if (ownDisk != null && String.valueOf(e.getMessage()).contains("another cluster")) {
+            restartOn(ownDisk);
+            ownDisk = null;
+            return;
+        }
         if (!isExpected(e)) {
             throw new AssertionError("host=%s: %s".formatted(name(), e.getMessage()), e);
         }
@@ -196,6 +206,26 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         } else if (isUp()) {
             crash();
         }
+    }
+
+    void inject(RecoveryFaults faults) {
+        recoveryFaults = faults;
+    }
+
+    /// Restarts on a copy of another host's disk, and on its own once that has stopped it.
+    void useDiskOf(SimulatedHost other) {
+        ownDisk = disk.copy();
+        restartOn(other.disk.copy());
+    }
+
+    boolean hasForeignDisk() {
+        return ownDisk != null;
+    }
+
+    private void restartOn(SimulatedDisk another) {
+        loop = null;
+        disk = another;
+        crash();
     }
 
     void fillDisk() {
@@ -248,6 +278,9 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     @Override
     public void send(HostName to, byte[] frame) {
+        if (recoveryFaults != null) {
+            recoveryFaults.inject(setup, disk, this);
+        }
         network.send(name(), to, frame);
     }
 

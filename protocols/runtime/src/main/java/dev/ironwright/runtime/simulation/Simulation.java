@@ -33,6 +33,7 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Faults faults;
     private final long seed;
+    private boolean expectsForeignPeer;
 
     /// What is simulated.
     ///
@@ -69,7 +70,7 @@ public final class Simulation {
         this.faults = faults;
         schedule = new Schedule(new SplittableRandom(seed));
         network = new SimulatedNetwork(schedule, faults, plan.servers::contains);
-        var options = LoopOptions.defaults(Simulation::refused).withBytesPerPeer(plan.bytesPerPeer);
+        var options = LoopOptions.defaults(this::refused).withBytesPerPeer(plan.bytesPerPeer);
         for (var name : plan.servers) {
             var setup = new HostSetup(plan.code, name, plan.servers, plan.parameters);
             hosts.add(
@@ -79,7 +80,10 @@ public final class Simulation {
         IntStream.range(0, plan.clients.count).forEach(index -> addClient(plan, index));
     }
 
-    private static void refused(String report) {
+    private void refused(String report) {
+        if (expectsForeignPeer && report.contains("another cluster")) {
+            return;
+        }
         throw new AssertionError(report);
     }
 
@@ -120,6 +124,34 @@ public final class Simulation {
                     e);
         } finally {
             hosts.forEach(SimulatedHost::closeLog);
+        }
+    }
+
+    /// Runs as [#run] does, and also recovers copies of the servers' disks with damaged files and
+    /// with edited code. Each such recovery must be rejected or lose nothing.
+    ///
+    /// @return the number of rejected recoveries
+    public int runWithRecoveryFaults(Predicate<Simulation> done) {
+        var injected = new RecoveryFaults(seed);
+        hosts.forEach(host -> host.inject(injected));
+        run(done);
+        return injected.rejections();
+    }
+
+    /// Restarts one of at least three servers on its namesake's disk from another simulation,
+    /// after both have run.
+    ///
+    /// @throws AssertionError unless only that server stops, and restarts on its own disk
+    public void restartWithDiskOf(Simulation other, int server) {
+        expectsForeignPeer = true;
+        var host = hosts.get(server);
+        host.useDiskOf(other.hosts.get(server));
+        long end = schedule.now() + LONGEST;
+        while (host.hasForeignDisk() || !host.isUp()) {
+            if (schedule.now() > end) {
+                throw new AssertionError("a server keeps running on a foreign disk: seed=" + seed);
+            }
+            schedule.step();
         }
     }
 

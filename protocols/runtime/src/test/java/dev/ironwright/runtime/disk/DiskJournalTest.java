@@ -78,6 +78,10 @@ class DiskJournalTest {
     @Test
     void cutsATornEnd() throws IOException {
         write("one", "two", "three");
+        try (var disk = FolderDisk.open(folder)) {
+            // A crash during the third write leaves the mark at the second.
+            CommitMark.write(disk, Identity.read(disk, OWNER).incarnation(), 2);
+        }
         var file = Files.readAllBytes(journal(1));
         Files.write(journal(1), Arrays.copyOf(file, file.length - 2));
         assertEquals(List.of("one", "two"), kept());
@@ -111,12 +115,10 @@ class DiskJournalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 512})
-    void damageAtAnyOffsetBeforeTheLastFrameIsRejectedAndLeftInPlace(int length)
-            throws IOException {
+    void damageAtAnyOffsetIsRejectedAndLeftInPlace(int length) throws IOException {
         write(Collections.nCopies(40, "entry").toArray(String[]::new));
         var intact = Files.readAllBytes(journal(1));
-        int lastFrame = intact.length - FrameFile.frameBytes("entry".length());
-        for (int offset = 0; offset + length <= lastFrame; offset++) {
+        for (int offset = 0; offset + length <= intact.length; offset++) {
             var damaged = intact.clone();
             Arrays.fill(damaged, offset, offset + length, (byte) 0);
             damaged[offset] = (byte) ~intact[offset];
@@ -179,5 +181,32 @@ class DiskJournalTest {
         Files.write(snapshot, new byte[] {1}, StandardOpenOption.TRUNCATE_EXISTING);
         var refusal = assertThrows(IOException.class, this::kept);
         assertTrue(refusal.getMessage().contains(snapshot + " byte="), refusal.getMessage());
+    }
+
+    @Test
+    void truncationAtAnyLengthIsRejectedAndLeftInPlace() throws IOException {
+        write("one", "two");
+        var intact = Files.readAllBytes(journal(1));
+        for (int length = 0; length < intact.length; length++) {
+            Files.write(journal(1), Arrays.copyOf(intact, length));
+            assertThrows(IOException.class, this::kept, "length=" + length);
+            assertEquals(length, Files.size(journal(1)));
+        }
+    }
+
+    @Test
+    void rejectsADirectoryWithoutItsNewestJournal() throws IOException {
+        write("one");
+        write("two");
+        Files.delete(journal(2));
+        var refusal = assertThrows(IOException.class, this::kept);
+        assertTrue(refusal.getMessage().contains("2 to 2 are missing"), refusal.getMessage());
+    }
+
+    @Test
+    void ignoresATornCommitMark() throws IOException {
+        write("one");
+        Files.write(folder.resolve(CommitMark.FILE), new byte[7]);
+        assertEquals(List.of("one"), kept());
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -39,7 +40,17 @@ public final class ExactText {
         return InMemory.read(
                 sources,
                 Classpath.options(),
-                task -> rewritten(sources, (JavacTask) task, new Names(math, runtime)));
+                task -> rewritten(sources, (JavacTask) task, new Names(math, runtime), true));
+    }
+
+    /// Rewrites only the collections, and leaves arithmetic unchanged.
+    ///
+    /// @param collections the package of the replacement classes
+    public static Map<String, String> withStableCollections(
+            Map<String, String> sources, List<String> options, String collections) {
+        var names = new Names("Math", name -> collections + "." + name);
+        return InMemory.read(
+                sources, options, task -> rewritten(sources, (JavacTask) task, names, false));
     }
 
     /// What the classes with exact methods are called.
@@ -50,7 +61,7 @@ public final class ExactText {
     }
 
     private static Map<String, String> rewritten(
-            Map<String, String> sources, JavacTask task, Names names) {
+            Map<String, String> sources, JavacTask task, Names names, boolean exact) {
         try {
             var units = new ArrayList<CompilationUnitTree>();
             task.parse().forEach(units::add);
@@ -60,7 +71,9 @@ public final class ExactText {
             for (var unit : units) {
                 var path = unit.getSourceFile().getName();
                 var writer = new ExactWriter(trees, unit, sources.getOrDefault(path, ""), names);
-                writer.scan(new TreePath(unit), null);
+                if (exact) {
+                    writer.scan(new TreePath(unit), null);
+                }
                 new StableCollectionWriter(trees, writer, names.runtime())
                         .scan(new TreePath(unit), null);
                 result.put(path, writer.written());

@@ -190,7 +190,13 @@ final class CodecFile {
                         .collect(Collectors.toCollection(ArrayList::new));
         var reads =
                 parts.stream()
-                        .map(part -> values.read("from", part.wire()))
+                        .map(part ->
+                                part.equals(parts.getFirst())
+                                        ? values.read("from", part.wire())
+                                        : "from.hasMore() ? %s : initial.%s()"
+                                                .formatted(
+                                                        values.read("from", part.wire()),
+                                                        part.name()))
                         .collect(Collectors.toCollection(ArrayList::new));
         if (!host.readTypes().isEmpty()) {
             var received = "value." + RunningFile.received(role);
@@ -200,8 +206,8 @@ final class CodecFile {
         return List.of(
                 "static void write%s(ByteWriter to, %s value) %s"
                         .formatted(saved(role), type, Indent.braced(writes)),
-                "static %s read%s(ByteReader from) throws MalformedMessageException {\n    return new %s(%s);\n}"
-                        .formatted(type, saved(role), type, String.join(", ", reads)));
+                "static %s read%s(ByteReader from, %s initial) throws MalformedMessageException {\n    return new %s(%s);\n}"
+                        .formatted(type, saved(role), type, type, String.join(", ", reads)));
     }
 
     private List<String> named(TypeToken<?> type, String name) {

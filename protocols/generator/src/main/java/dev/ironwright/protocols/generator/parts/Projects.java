@@ -126,6 +126,10 @@ public final class Projects {
         var words = new LinkedHashSet<String>();
         code.values().forEach(text -> words.addAll(Tokens.of(text)));
         words.add("Outbox");
+        if (!assembly.services().isEmpty()) {
+            // A custom class may need any of them.
+            words.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
+        }
         var needed = new LinkedHashMap<String, String>();
         runtime.needed(words)
                 .forEach((name, text) ->

@@ -178,7 +178,7 @@ record RunningFile(
             super(at.self(), from);
             this.at = at;
             this.bounds = bounds;
-            var saved = %s.read%s(from);
+            var saved = %s.read%s(from, new %s(at, bounds).saved());
             from.end();
             this.host = new %s(%s);%s
         }\
@@ -189,6 +189,7 @@ record RunningFile(
                         types.runtime("MalformedMessageException"),
                         CodecFile.name(layout),
                         CodecFile.saved(role()),
+                        name(role()),
                         role().host(),
                         String.join(", ", arguments),
                         readTypes().isEmpty()

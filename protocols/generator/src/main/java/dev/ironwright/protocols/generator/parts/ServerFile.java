@@ -60,6 +60,7 @@ record ServerFile(
                 """
                         .formatted(runtime("Server"), name(layout)));
         members.add(facts());
+        members.add(ParameterMethods.text(layout.model().model().bounds()));
         Optional.ofNullable(layout.model().model().type().getAnnotation(KeyValueService.class))
                 .ifPresent(service -> members.add(keyValues(service)));
         members.add(hosts());
@@ -214,9 +215,17 @@ record ServerFile(
                 Map<String, String> parameters,
                 byte[] state)
                 throws IOException {
+            return read(self, hosts, parameters, @ByteReader@.ofAny(state));
+        }
+
+        @Override
+        public @Host@ restoreSnapshot(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters, byte[] state) throws IOException {
+            return read(self, hosts, parameters, @ByteReader@.ofSnapshot(state));
+        }
+
+        private static @Host@ read(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters, @ByteReader@ from) throws IOException {
             var at = local(self, hosts);
             var bounds = bounds(hosts, parameters);
-            var from = @ByteReader@.ofAny(state);
             try {
                 return switch (self.role()) {
         @restores@

@@ -1,6 +1,7 @@
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.StateChange;
+import dev.ironwright.runtime.StateMachines;
 import dev.ironwright.runtime.StateText;
 import dev.ironwright.runtime.StepListener;
 import dev.ironwright.runtime.StepListener.Letter;
@@ -8,6 +9,7 @@ import dev.ironwright.runtime.StepListener.Letter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -237,5 +239,10 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     @Override
     public final Map<String, String> fields() {
         return StateText.fields(saved());
+    }
+
+    @Override
+    public final Optional<String> stateMachine() {
+        return StateMachines.saved(saved());
     }
 }

@@ -20,6 +20,9 @@ public final class ByteReader {
 
     private static final int MAX_DEPTH = 100;
 
+    /// The runtime reads snapshots on a stack that is large enough for this depth.
+    private static final int MAX_STATE_DEPTH = 200_000;
+
     /// Shorter lists are read as fast as they are compared; longer messages are not kept for long.
     private static final int LEAST_REPEATED = 32;
 
@@ -30,6 +33,8 @@ public final class ByteReader {
 
     private final ByteBuffer bytes;
     private int depth;
+    private boolean mayEndEarly;
+    private int maxDepth = MAX_DEPTH;
 
     /// Reads a message.
     public ByteReader(byte[] bytes) throws MalformedMessageException {
@@ -46,7 +51,21 @@ public final class ByteReader {
 
     /// Reads what a host has written for itself, however long.
     public static ByteReader ofAny(byte[] bytes) {
-        return new ByteReader(ByteBuffer.wrap(bytes));
+        var reader = new ByteReader(ByteBuffer.wrap(bytes));
+        reader.maxDepth = MAX_STATE_DEPTH;
+        return reader;
+    }
+
+    /// Reads a state that may have been written before its last components were added.
+    public static ByteReader ofSnapshot(byte[] bytes) {
+        var reader = ofAny(bytes);
+        reader.mayEndEarly = true;
+        return reader;
+    }
+
+    /// Returns false where a snapshot ends before the components that were appended later.
+    public boolean hasMore() {
+        return !mayEndEarly || bytes.hasRemaining();
     }
 
     /// A list and its bytes. Hosts often tell each other the same again, as voters say what they
@@ -252,8 +271,8 @@ public final class ByteReader {
 
     /// Reads a value that may hold values of its own kind.
     public <T> T nested(Element<? extends T> element) throws MalformedMessageException {
-        if (depth >= MAX_DEPTH) {
-            throw malformed("values are nested too deep: max=" + MAX_DEPTH);
+        if (depth >= maxDepth) {
+            throw malformed("values are nested too deep: max=" + maxDepth);
         }
         depth++;
         T value = element.read(this);

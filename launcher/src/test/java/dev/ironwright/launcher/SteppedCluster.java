@@ -1,0 +1,174 @@
+package dev.ironwright.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ironwright.runtime.ClientSession;
+import dev.ironwright.runtime.Counters;
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostLoop;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.Transport;
+import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.disk.FolderDisk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+/// Servers with real data directories, driven by one thread and a virtual clock.
+final class SteppedCluster implements AutoCloseable {
+
+    private final List<String> reports = new CopyOnWriteArrayList<>();
+    private final Map<HostName, HostLoop> loops = new LinkedHashMap<>();
+    private final Map<HostName, DiskJournal> journals = new HashMap<>();
+    private final ArrayDeque<Host.Sent> replies = new ArrayDeque<>();
+    private final HostName client = new HostName("client", 7);
+    private final Path data;
+    private final List<HostName> servers;
+    private final ClientSession session;
+    private long now = 1_800_000_000_000L;
+
+    SteppedCluster(Path data, HostCode code, int size) {
+        this.data = data;
+        servers =
+                IntStream.range(0, size)
+                        .mapToObj(i -> new HostName(code.serverRoles().getFirst(), i))
+                        .toList();
+        session = code.session(client, servers, code.parameters());
+    }
+
+    private final class Direct implements Transport {
+        private final HostName self;
+
+        Direct(HostName self) {
+            this.self = self;
+        }
+
+        @Override
+        public void send(HostName to, byte[] frame) {
+            if (to.equals(client)) {
+                replies.add(new Host.Sent(self, frame));
+            } else {
+                deliver(self, new Host.Sent(to, frame));
+            }
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void wake() {}
+    }
+
+    private void deliver(HostName source, Host.Sent sent) {
+        var loop = loops.get(sent.to());
+        if (loop != null) {
+            loop.received(source, sent.message());
+        }
+    }
+
+    /// Starts the servers that are not running.
+    void start(HostCode code, Map<String, String> parameters) throws IOException {
+        for (var name : servers) {
+            if (!loops.containsKey(name)) {
+                start(new HostSetup(code, name, servers, parameters));
+            }
+        }
+        loops.values().forEach(loop -> servers.forEach(loop::connected));
+        run(20);
+    }
+
+    private void start(HostSetup setup) throws IOException {
+        var disk = FolderDisk.open(data.resolve(setup.self().toString()));
+        var journal =
+                DiskJournal.open(
+                        disk,
+                        setup.identity(),
+                        new SplittableRandom(),
+                        DiskJournal.SNAPSHOT_BYTES,
+                        Runnable::run);
+        try {
+            loops.put(
+                    setup.self(),
+                    HostLoop.open(
+                            setup,
+                            LoopOptions.defaults(reports::add),
+                            journal,
+                            new Direct(setup.self()),
+                            new Counters()));
+            journals.put(setup.self(), journal);
+        } catch (IOException e) {
+            journal.close();
+            throw e;
+        }
+    }
+
+    void run(int turns) {
+        for (int i = 0; i < turns; i++) {
+            now += 10;
+            loops.values().forEach(loop -> loop.turn(now));
+        }
+    }
+
+    String ask(String request) {
+        session.ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        for (int turn = 1; turn < 3000; turn++) {
+            run(1);
+            while (!replies.isEmpty()) {
+                var reply = replies.remove();
+                var heard = session.hear(reply.to(), reply.message());
+                if (heard.answer().isPresent()) {
+                    return new String(heard.answer().get(), UTF_8);
+                }
+                heard.next().forEach(sent -> deliver(client, sent));
+            }
+            if (turn % 20 == 0) {
+                session.askAgain().forEach(sent -> deliver(client, sent));
+            }
+        }
+        throw new AssertionError("no answer to " + request + ": " + reports);
+    }
+
+    String reports() {
+        return String.join("\n", reports);
+    }
+
+    /// Shuts one server down cleanly.
+    void stop(int index) throws IOException {
+        journals.remove(servers.get(index));
+        var loop = loops.remove(servers.get(index));
+        if (loop != null) {
+            loop.close();
+        }
+    }
+
+    void stop() throws IOException {
+        for (int i = 0; i < servers.size(); i++) {
+            stop(i);
+        }
+    }
+
+    /// Ends all servers without a snapshot.
+    void kill() throws IOException {
+        for (var journal : journals.values()) {
+            journal.close();
+        }
+        journals.clear();
+        loops.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        kill();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.ironwright.runtime;
+
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the replicated state machine in the state of a generated host.
+public final class StateMachines {
+
+    private StateMachines() {}
+
+    /// Returns `save()` of the first component declared as `StateMachine` in nested records.
+    public static Optional<String> saved(Record state) {
+        var pending = new ArrayDeque<>(List.of(state));
+        try {
+            while (!pending.isEmpty()) {
+                var owner = pending.remove();
+                for (var component : owner.getClass().getRecordComponents()) {
+                    var value = call(component.getAccessor(), owner);
+                    var type = component.getType();
+                    if (type.isInterface()
+                            && !type.isSealed()
+                            && type.getSimpleName().equals("StateMachine")) {
+                        return Optional.of((String) call(type.getMethod("save"), value));
+                    }
+                    if (value instanceof Record nested) {
+                        pending.add(nested);
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(
+                    "the state machine's save() failed: " + e.getCause(), e);
+        }
+    }
+
+    private static Object call(Method method, Object target) throws ReflectiveOperationException {
+        method.setAccessible(true);
+        return method.invoke(target);
+    }
+}

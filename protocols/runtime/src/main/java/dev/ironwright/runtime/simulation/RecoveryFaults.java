@@ -1,0 +1,114 @@
+package dev.ironwright.runtime.simulation;
+
+import dev.ironwright.runtime.Counters;
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostLoop;
+import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.Transport;
+import dev.ironwright.runtime.disk.DiskJournal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// Restarts a server on copies of its disk, with a damaged file or with edited code.
+final class RecoveryFaults {
+
+    private final RandomGenerator random;
+    private int rejections;
+
+    RecoveryFaults(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    int rejections() {
+        return rejections;
+    }
+
+    /// Occasionally checks that such restarts fail or lose nothing. Every write must be complete.
+    void inject(HostSetup setup, SimulatedDisk disk, Transport transport) {
+        if (random.nextInt(50) != 0) {
+            return;
+        }
+        try {
+            var intact = recover(setup, disk.copy(), transport).orElseThrow();
+            var damaged = disk.copy();
+            var name = damaged.names().get(random.nextInt(damaged.names().size()));
+            damage(damaged, name);
+            if (!recover(setup, damaged, transport).orElse(intact).equals(intact)) {
+                throw new AssertionError(
+                        "damage to %s of %s changed history".formatted(name, setup.self()));
+            }
+            var edited =
+                    new HostSetup(
+                            edited(HostCode.class, setup.code()),
+                            setup.self(),
+                            setup.hosts(),
+                            setup.parameters());
+            var _ = recover(edited, disk.copy(), transport);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void damage(SimulatedDisk disk, String name) throws IOException {
+        var bytes = disk.read(name);
+        if (bytes.length == 0 || random.nextInt(4) == 0) {
+            disk.delete(name);
+            return;
+        }
+        int at = random.nextInt(bytes.length);
+        switch (random.nextInt(3)) {
+            case 0 -> bytes[at] = (byte) ~bytes[at];
+            case 1 -> Arrays.fill(bytes, at, Math.min(at + 512, bytes.length), (byte) 0);
+            default -> bytes = Arrays.copyOf(bytes, at);
+        }
+        try (var file = disk.create(name)) {
+            file.write(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    /// Returns the recovered time and state, or nothing if the server refuses to start.
+    private Optional<String> recover(HostSetup setup, SimulatedDisk disk, Transport transport) {
+        try (var journal =
+                DiskJournal.open(disk, setup.identity(), random, Long.MAX_VALUE, Runnable::run)) {
+            var loop =
+                    HostLoop.open(
+                            setup,
+                            LoopOptions.defaults(_ -> {}),
+                            journal,
+                            transport,
+                            new Counters());
+            return Optional.of(
+                    loop.time() + " " + HexFormat.of().formatHex(loop.host().state().get()));
+        } catch (IOException _) {
+            rejections++;
+            return Optional.empty();
+        }
+    }
+
+    /// Wraps code so that it has another digest, and so that replaying any step fails the test.
+    private static <T> T edited(Class<T> type, T original) {
+        InvocationHandler handler =
+                (_, method, arguments) ->
+                        switch (method.getName()) {
+                            case "codeDigest" -> "edited";
+                            case "start", "restoreSnapshot" ->
+                                    edited(Host.class, (Host) method.invoke(original, arguments));
+                            case "receive", "act" ->
+                                    throw new AssertionError("edited code replayed a journal");
+                            default -> method.invoke(original, arguments);
+                        };
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}

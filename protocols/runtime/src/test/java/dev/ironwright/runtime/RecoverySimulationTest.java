@@ -1,0 +1,55 @@
+package dev.ironwright.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ironwright.runtime.simulation.Faults;
+import dev.ironwright.runtime.simulation.Simulation;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/// Damaged files, edited code and foreign directories in the simulator.
+class RecoverySimulationTest {
+
+    private static Simulation simulation(long seed) {
+        var servers = IntStream.range(0, 3).mapToObj(i -> new HostName("replica", i)).toList();
+        var clients =
+                new Simulation.Clients(2, 20, (_, number) -> ("text " + number).getBytes(UTF_8));
+        var plan =
+                new Simulation.Plan(
+                        new ReplicatedLog(), servers, Map.of(), clients, 1 << 20, Optional.empty());
+        return new Simulation(seed, plan, Faults.random(new SplittableRandom(~seed)));
+    }
+
+    @Test
+    void damageAndEditedCodeNeverChangeHistory() {
+        int rejected = 0;
+        for (long seed = 0; seed < 50; seed++) {
+            rejected += simulation(seed).runWithRecoveryFaults(Simulation::isQuiet);
+        }
+        assertTrue(rejected > 100, "rejected=" + rejected);
+    }
+
+    @Test
+    void onlyTheServerWithAForeignDirectoryStops() {
+        var staging = simulation(1000);
+        staging.run(Simulation::isQuiet);
+        for (int seed = 0; seed < 20; seed++) {
+            var production = simulation(seed);
+            production.run(Simulation::isQuiet);
+            var log = List.copyOf(((ReplicatedLog.Replica) production.servers().getFirst()).log());
+            production.restartWithDiskOf(staging, seed % 3);
+            for (var server : production.servers()) {
+                assertEquals(log, ((ReplicatedLog.Replica) server).log());
+            }
+        }
+    }
+}
