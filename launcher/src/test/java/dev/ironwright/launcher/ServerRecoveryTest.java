@@ -9,6 +9,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostStoppedException;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -204,6 +205,43 @@ class ServerRecoveryTest {
                             .replace("20000", "self.stride()");
             cluster.start(model(grown), Map.of());
             assertEquals("20005", cluster.ask("x"));
+        }
+    }
+
+    @Test
+    void addedParameterReplaysWithItsEarlierValue() throws IOException {
+        var code = model(LEDGER.replace("20000", "3"));
+        try (var cluster = new SteppedCluster(folder, code, 1)) {
+            cluster.start(code, Map.of());
+            assertEquals("3", cluster.ask("x"));
+            cluster.kill();
+            Files.createFile(folder.resolve("keeper0/force-recovery"));
+            var stride = "@Default(\"1\") @Running(value = \"5\", before = \"3\") int stride";
+            var added =
+                    LEDGER.replace("Bounds()", "Bounds(" + stride + ")")
+                            .replace("Append()", "Append(Bounds bounds)")
+                            .replace("20000", "bounds.stride()");
+            cluster.start(model(added), Map.of());
+            assertEquals("8", cluster.ask("x"));
+        }
+    }
+
+    @Test
+    void errorInAStepLeavesNoSnapshot() throws IOException {
+        var code =
+                model(
+                        LEDGER.replace(
+                                "var last =",
+                                "if (self.top().height() > 0) throw new AssertionError(); var last"
+                                    + " ="));
+        try (var cluster = new SteppedCluster(folder, code, 1)) {
+            cluster.start(code, Map.of());
+            cluster.ask("x");
+            assertThrows(HostStoppedException.class, () -> cluster.ask("x"));
+            cluster.stop();
+        }
+        try (var snapshots = Files.newDirectoryStream(folder.resolve("keeper0"), "snapshot-*")) {
+            assertFalse(snapshots.iterator().hasNext());
         }
     }
 

@@ -135,7 +135,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
             stopped = e;
         } catch (IOException e) {
             stopped = new HostStoppedException("the host's folder cannot be written: " + e, e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            // The step may be half done, so close() must not write a snapshot.
             stopped = new HostStoppedException("a step of the host failed: " + e, e);
         }
         throw stopped;
