@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Measures Ironwright as a whole process beside SPIN and beside the machine's own random reads, in one run.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores]
 # --only        the workloads whose name contains NAME
 # --repeat      runs of each; medians are printed (3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
 # --write       puts the table into docs/benchmarks.md
 # --large       instead: the large IronRSL and IronKV for so many seconds each, with their tables' memory
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
-# --servers     instead: generated servers beside Redis, where it is installed, and MicroRaft; 5 minutes
+# --servers     instead: generated servers and MicroRaft; 5 minutes
+# --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
 # --start       instead: when the window is drawn, and how long "list" takes, each ten times; needs no screen
 # --tuples      instead: claims by remembered tuples beside asking about all tuples in each state
 # --allocation  instead: JMH on the hot loop with the allocation profiler
@@ -16,7 +17,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' start=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -28,10 +29,11 @@ while [ $# -gt 0 ]; do
   --allocation) allocation=yes ;;
   --tuples) tuples=yes ;;
   --servers) servers=yes ;;
+  --stores) stores=yes ;;
   --start) start=yes ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,13s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,13s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,14s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -72,7 +74,7 @@ if [ -n "$start" ]; then
   exit
 fi
 
-if [ -n "$allocation$tuples$large$servers" ]; then
+if [ -n "$allocation$tuples$large$servers$stores" ]; then
   say "Building the benchmarks …"
   "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl explorer/benchmarks -am package \
     dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
@@ -114,8 +116,24 @@ if [ -n "$large" ]; then
   exit
 fi
 
+if [ -n "$stores" ]; then
+  for program in redis-server redis-cli redis-benchmark etcd; do
+    command -v $program >/dev/null || { say "$program was not found. Install it and add it to the PATH."; exit 2; }
+  done
+  {
+    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
+      -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+      dev.ironwright.benchmarks.servers.StoreComparison "$here/target/servers"
+    echo
+    echo "$(redis-server --version | cut -d' ' -f1-3), $(etcd --version | sed -n 1p). Made by \`./ironwright bench --stores\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put stores <"$work/report"
+  exit
+fi
+
 if [ -n "$servers" ]; then
-  command -v redis-benchmark >/dev/null || say "Redis is left out: it needs redis-server and redis-benchmark."
   {
     "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
       -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \

@@ -89,6 +89,13 @@ class RedisServicesTest {
         assertEquals(bulk("12"), exchange("GET 9\n"));
     }
 
+    @Test
+    void ironKvTracesFromBeforeBinaryValuesStillReplay() throws Exception {
+        var trace = Path.of(getClass().getResource("released-iron-kv.itf.json").toURI());
+        var run = Run.of("trace", trace.toString());
+        assertTrue(run.out().contains("Accepted"), run::err);
+    }
+
     private void exercise(String settings, String put, String get) throws Exception {
         configure(settings);
         restart();

@@ -24,7 +24,7 @@ public interface Host {
     /// A message on its way to another host.
     record Sent(HostName to, @SuppressWarnings("ArrayRecordComponent") byte[] message) {}
 
-    /// Offers a packet to the actions that receive.
+    /// Offers a packet to the actions that receive. The array must not be modified afterwards.
     ///
     /// @param now milliseconds since 1970
     Reception receive(HostName source, byte[] message, long now);

@@ -31,6 +31,8 @@ public final class Manual {
                     "window",
                     "running",
                     "cluster-configuration",
+                    "key-value",
+                    "recovery",
                     "conform",
                     "spark",
                     "build",

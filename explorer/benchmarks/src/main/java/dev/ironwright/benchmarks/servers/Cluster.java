@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 
 /// Three servers as processes, and what they are asked.
 record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload workload)
-        implements Measured {
+        implements AutoCloseable {
 
     private static final int SERVERS = 3;
     private static final int CLIENTS_A_CONNECTION = 64;
@@ -41,7 +41,10 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
             var folder = Files.createTempDirectory("ironwright-bench-");
             var roles = Map.of(code.serverRoles().getFirst(), SERVERS);
             var setting = new ServerProcesses.Setting(roles, parameters, onDisk);
-            var servers = ServerProcesses.start(code, command, folder, setting);
+            var servers =
+                    parameters.containsValue("key_value")
+                            ? ServerProcesses.startWithRedis(code, command, folder, setting)
+                            : ServerProcesses.start(code, command, folder, setting);
             var cluster = new Cluster(code, servers, folder, workload);
             try (var client = Client.connect(code, servers.configuration(), 1)) {
                 var _ = client.ask(workload.next(new SplittableRandom(1)), TO_START);
@@ -58,8 +61,7 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
         return new Cluster(code, servers, folder, other);
     }
 
-    @Override
-    public Figures measure(int clients, Duration warmUp, Duration time)
+    Figures measure(int clients, Duration warmUp, Duration time)
             throws IOException, InterruptedException, TimeoutException {
         return measure(clients, Math.ceilDiv(clients, CLIENTS_A_CONNECTION), warmUp, time);
     }

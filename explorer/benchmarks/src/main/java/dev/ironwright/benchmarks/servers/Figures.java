@@ -31,6 +31,17 @@ record Figures(
                 .orElseThrow();
     }
 
+    /// Returns the total CPU time of these processes.
+    static double cpuMicros(List<ProcessHandle> processes) {
+        return processes.stream()
+                .mapToDouble(process ->
+                        process.info()
+                                .totalCpuDuration()
+                                .map(time -> time.toNanos() / 1e3)
+                                .orElse(Double.NaN))
+                .sum();
+    }
+
     /// A row of a table in Markdown.
     String row(String name) {
         return String.format(

@@ -8,30 +8,21 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-/// A Redis of our own that keeps nothing, asked by its own `redis-benchmark`.
-final class Redis implements Measured {
+/// A Redis server without persistence, and the `redis-benchmark` load generator.
+final class Redis implements AutoCloseable {
 
-    private static final int FIRST_REQUESTS = 20_000;
     private static final int SECONDS_TO_START = 20;
 
     private final Process server;
     private final int port;
-    private final String test;
-    private double rate;
 
-    private Redis(Process server, int port, String test) {
+    private Redis(Process server, int port) {
         this.server = server;
         this.port = port;
-        this.test = test;
     }
 
-    /// Starts it; empty where it is not installed.
-    ///
-    /// @param test what it is asked: `set` or `get`
-    static Optional<Redis> start(String test) throws IOException, InterruptedException {
+    static Redis start() throws IOException, InterruptedException {
         int port = freePort();
         var words =
                 List.of(
@@ -44,16 +35,10 @@ final class Redis implements Measured {
                         "",
                         "--appendonly",
                         "no");
-        Process server;
-        try {
-            server = new ProcessBuilder(words).redirectOutput(DISCARD).start();
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-        var redis = new Redis(server, port, test);
+        var redis = new Redis(new ProcessBuilder(words).redirectOutput(DISCARD).start(), port);
         for (int tried = 0; tried < SECONDS_TO_START; tried++) {
             if (redis.isThere()) {
-                return Optional.of(redis);
+                return redis;
             }
             Thread.sleep(Duration.ofSeconds(1));
         }
@@ -63,7 +48,7 @@ final class Redis implements Measured {
 
     private static final ProcessBuilder.Redirect DISCARD = ProcessBuilder.Redirect.DISCARD;
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
@@ -73,18 +58,14 @@ final class Redis implements Measured {
         return output(List.of("redis-cli", "-p", "" + port, "ping")).strip().equals("PONG");
     }
 
-    @Override
-    public Figures measure(int clients, Duration warmUp, Duration time) throws IOException {
-        if (rate == 0) {
-            rate = ask(clients, FIRST_REQUESTS).requestsPerSecond();
-        }
-        var figures = ask(clients, Math.max(1, Math.round(rate * time.toSeconds())));
-        rate = figures.requestsPerSecond();
-        return figures;
+    Figures measure(int clients, int requests) throws IOException {
+        return benchmark(port, List.of(server.toHandle()), clients, requests);
     }
 
-    private Figures ask(int clients, long requests) throws IOException {
-        var before = processorTime();
+    /// Runs SET against any server of the Redis protocol on loopback.
+    static Figures benchmark(int port, List<ProcessHandle> servers, int clients, int requests)
+            throws IOException {
+        double before = Figures.cpuMicros(servers);
         var lines =
                 output(
                         List.of(
@@ -92,13 +73,13 @@ final class Redis implements Measured {
                                 "-p",
                                 "" + port,
                                 "-t",
-                                test,
+                                "set",
                                 "-c",
                                 "" + clients,
                                 "-n",
                                 "" + requests,
                                 "--csv"));
-        var used = processorTime().minus(before);
+        var used = Figures.cpuMicros(servers) - before;
         // "test","rps","avg_latency_ms","min_latency_ms","p50_latency_ms","p95…","p99…","max…"
         var last = lines.strip().lines().reduce((_, line) -> line).orElse("");
         var figures = Splitter.on(',').splitToList(last.replace("\"", ""));
@@ -109,11 +90,7 @@ final class Redis implements Measured {
                 Double.parseDouble(figures.get(1)),
                 Double.parseDouble(figures.get(4)),
                 Double.parseDouble(figures.get(6)),
-                (double) used.toNanos() / TimeUnit.MICROSECONDS.toNanos(1) / requests);
-    }
-
-    private Duration processorTime() {
-        return server.info().totalCpuDuration().orElse(Duration.ZERO);
+                used / requests);
     }
 
     private static String output(List<String> command) throws IOException {

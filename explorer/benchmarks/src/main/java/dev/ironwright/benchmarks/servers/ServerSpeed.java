@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Measures generated servers beside Redis and MicroRaft, in turn, and prints two tables in Markdown.
+/// Measures generated servers and MicroRaft, in turn, and prints two tables in Markdown.
 ///
 /// Arguments: a folder for what is compiled, and a file for the same figures as JSON.
 public final class ServerSpeed {
@@ -50,7 +50,6 @@ public final class ServerSpeed {
 
     private static final String IN_MEMORY = "IronRSL in memory, 64 clients";
     private static final String ON_DISK = "IronRSL on disk, 64 clients";
-    private static final String REDIS = "Redis SET, nothing kept, 64 clients";
     private static final String MICRO_RAFT = "MicroRaft 0.7 in memory, 64 clients";
     private static final String KV_SET = "IronKV in memory, SET, 64 clients";
     private static final String KV_GET = "IronKV in memory, GET, 64 clients";
@@ -113,35 +112,25 @@ public final class ServerSpeed {
     }
 
     private void besideOthers() throws Exception {
-        var redis = Redis.start("set");
         try (var memory = ironRsl.start(Map.of(), false, COUNT);
                 var disk = ironRsl.start(Map.of(), true, COUNT);
                 var theirs = microRaft.start(Map.of(), false, COUNT)) {
-            var systems = new LinkedHashMap<String, Measured>();
+            var systems = new LinkedHashMap<String, Cluster>();
             systems.put(IN_MEMORY, memory);
-            redis.ifPresent(it -> systems.put(REDIS, it));
             systems.put(MICRO_RAFT, theirs);
             systems.put(ON_DISK, disk);
             inTurn(systems);
-            compare("IronRSL / Redis", IN_MEMORY, REDIS);
             compare("IronRSL / MicroRaft", IN_MEMORY, MICRO_RAFT);
             compare("on disk / in memory", ON_DISK, IN_MEMORY);
-            rates.put(
-                    "IronRSL in memory, 64 clients with connections of their own",
-                    memory.measure(CLIENTS, CLIENTS, AGAIN, TIME));
             rates.put("IronRSL in memory, 1 client", memory.measure(1, AGAIN, TIME));
             attempt("a leader that is killed", () -> killLeaders(disk));
-        } finally {
-            redis.ifPresent(Redis::close);
         }
     }
 
-    /// Whole numbers are all that it keeps.
     private void keyValueStore() throws Exception {
         try (var cluster = ironKv.start(Map.of(), false, numbers("%d=%d"))) {
             rates.put(KV_SET, cluster.measure(CLIENTS, WARM_UP, TIME));
             rates.put(KV_GET, cluster.asked(numbers("%d")).measure(CLIENTS, AGAIN, TIME));
-            compare("IronKV SET / Redis SET", KV_SET, REDIS);
         }
     }
 
@@ -160,15 +149,15 @@ public final class ServerSpeed {
             var many = cluster.asked(puts(MANY_KEYS));
             many.measure(MANY_CLIENTS, WARM_UP, TIME);
             rates.put(MANY, many.measure(MANY_CLIENTS, AGAIN, TIME));
-            compare("much / little", MANY, FEW);
+            compare("throughput ratio, 100,000 keys to 100 keys", MANY, FEW);
             ratios.put(
-                    "seconds until a replica that was killed is level",
+                    "seconds until a replica that was killed has caught up",
                     new Outages(many).secondsToCatchUp(TIME));
         }
     }
 
     /// One after the other, again and again, so that what else the machine does meets all of them.
-    private void inTurn(Map<String, Measured> systems) throws Exception {
+    private void inTurn(Map<String, Cluster> systems) throws Exception {
         ListMultimap<String, Figures> found =
                 MultimapBuilder.linkedHashKeys().arrayListValues().build();
         for (var system : systems.values()) {
@@ -208,7 +197,7 @@ public final class ServerSpeed {
 
     private String tables() {
         var lines = new ArrayList<String>();
-        lines.add("| | requests/s | half within | 99 % within | processor time a request |");
+        lines.add("| | requests/s | p50 | p99 | server CPU per request |");
         lines.add("|---|---|---|---|---|");
         rates.forEach((name, figures) -> lines.add(figures.row(name)));
         lines.add("");

@@ -1,4 +1,4 @@
-/// How fast generated servers answer, beside Redis and MicroRaft.
+/// Benchmarks of generated servers against Redis, etcd and MicroRaft.
 @NullMarked
 package dev.ironwright.benchmarks.servers;
 

@@ -7,6 +7,7 @@ import dev.ironwright.runtime.StepListener;
 import dev.ironwright.runtime.StepListener.Letter;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +29,17 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
 
     private static final long TICK = 100;
 
+    private static final int CACHED_MESSAGES = 1024;
+    private static final int MAX_CACHED_LENGTH = 1 << 13;
+
     /// What happens in the host's actions is sent from here.
     protected final Outbox out;
 
     /// Decides what the protocol leaves open.
     protected final SeededChoice choice;
+
+    /// Recently skipped messages by the identity of their bytes, so that retries need no decoding.
+    private final LinkedHashMap<byte[], M> skipped = new LinkedHashMap<>();
 
     private final HostId self;
     private long now;
@@ -90,12 +97,23 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     @Override
     public final Reception receive(HostName source, byte[] message, long at) {
         now = at;
-        M decoded;
+        M decoded = skipped.get(message);
         try {
-            decoded = decode(message);
+            decoded = decoded == null ? decode(message) : decoded;
         } catch (MalformedMessageException _) {
             return Reception.MALFORMED;
         }
+        var reception = deliver(source, decoded, at);
+        if (reception == Reception.SKIPPED && message.length <= MAX_CACHED_LENGTH) {
+            skipped.put(message, decoded);
+            if (skipped.size() > CACHED_MESSAGES) {
+                skipped.pollFirstEntry();
+            }
+        }
+        return reception;
+    }
+
+    private Reception deliver(HostName source, M decoded, long at) {
         if (listener == null) {
             return reception(receive(new HostId(source.role(), source.index()), decoded));
         }

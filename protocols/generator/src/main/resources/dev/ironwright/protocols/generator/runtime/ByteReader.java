@@ -31,6 +31,9 @@ public final class ByteReader {
     /// The list that was read last. Any thread may see any of them, each of which is true.
     private static Known known = new Known(List.of(), element -> element, new byte[0], 0, 0);
 
+    /// The role that was read last. Ids that share one string are faster to compare.
+    private static KnownRole lastRole = new KnownRole("", new byte[Integer.BYTES]);
+
     private final ByteBuffer bytes;
     private int depth;
     private boolean mayEndEarly;
@@ -80,6 +83,8 @@ public final class ByteReader {
                     && Arrays.equals(bytes, from, to, in.array(), at, at + length);
         }
     }
+
+    private record KnownRole(String name, byte[] encoded) {}
 
     /// Reads one value.
     @FunctionalInterface
@@ -169,7 +174,17 @@ public final class ByteReader {
     }
 
     public HostId hostId() throws MalformedMessageException {
-        return new HostId(string(), int32());
+        var last = lastRole;
+        int at = bytes.position();
+        int end = at + Math.min(last.encoded.length, bytes.remaining());
+        if (Arrays.equals(last.encoded, 0, last.encoded.length, bytes.array(), at, end)) {
+            bytes.position(end);
+        } else {
+            var name = string().intern();
+            last = new KnownRole(name, Arrays.copyOfRange(bytes.array(), at, bytes.position()));
+            lastRole = last;
+        }
+        return new HostId(last.name, int32());
     }
 
     public <T> Optional<T> optional(Element<? extends T> element) throws MalformedMessageException {

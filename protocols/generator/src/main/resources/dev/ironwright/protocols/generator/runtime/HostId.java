@@ -6,8 +6,9 @@ public record HostId(String role, int index) implements Comparable<HostId> {
 
     @Override
     public int compareTo(HostId other) {
-        int byRole = role.compareTo(other.role);
-        return byRole != 0 ? byRole : Integer.compare(index, other.index);
+        return role.equals(other.role)
+                ? Integer.compare(index, other.index)
+                : role.compareTo(other.role);
     }
 
     @Override
