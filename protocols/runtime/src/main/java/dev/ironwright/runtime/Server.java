@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 
@@ -73,8 +74,8 @@ public final class Server {
             }
             var configuration = ClusterConfiguration.read(options.config, code);
             var self = host(options.host, configuration);
-            return serve(RunningServer.start(code, self, configuration, err::println), self);
-        } catch (BadConfigurationException | IOException | IllegalArgumentException e) {
+            return start(self, configuration);
+        } catch (BadConfigurationException | IllegalArgumentException e) {
             err.println(e.getMessage());
             return UNUSABLE;
         }
@@ -124,8 +125,18 @@ public final class Server {
                                         .formatted(name, configuration.servers())));
     }
 
-    private int serve(RunningServer server, HostName self) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
+    private int start(HostName self, ClusterConfiguration configuration) {
+        var log = new ServerLog(self, InstantSource.system(), err::println);
+        try {
+            return serve(RunningServer.start(code, self, configuration, log), self, log);
+        } catch (IOException | IllegalArgumentException e) {
+            log.error("cannot start: " + e.getMessage());
+            return UNUSABLE;
+        }
+    }
+
+    private int serve(RunningServer server, HostName self, ServerLog log) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, log), "stop"));
         var address = server.address();
         var page =
                 server.statusPort().map(", status on http://127.0.0.1:%d/"::formatted).orElse("");
@@ -134,18 +145,21 @@ public final class Server {
                 self, code.protocol(), address.getHostString(), address.getPort(), page);
         out.flush();
         var failure = server.failure().join();
-        err.println("%s has stopped: %s".formatted(self, failure));
-        failure.printStackTrace(err);
+        boolean explained = failure instanceof HostStoppedException;
+        if (!explained || failure.getCause() != null) {
+            failure.printStackTrace(err);
+        }
+        log.error("has stopped: " + (explained ? failure.getMessage() : failure));
         return FAILED;
     }
 
     /// A process that is told to end, and does, has not failed.
-    private void stop(RunningServer server) {
+    private void stop(RunningServer server, ServerLog log) {
         boolean failed = server.failure().isDone();
         try {
             server.close();
         } catch (IOException e) {
-            err.println("not everything is on disk: " + e.getMessage());
+            log.error("the final snapshot failed: " + e.getMessage());
             failed = true;
         }
         Runtime.getRuntime().halt(failed ? FAILED : 0);

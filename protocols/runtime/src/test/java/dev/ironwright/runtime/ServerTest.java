@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ final class ServerTest {
 
     private static void endsWith(String line, Process process) throws Exception {
         try (var out = process.inputReader(StandardCharsets.UTF_8)) {
-            assertEquals(List.of(line), out.readAllLines());
+            assertLinesMatch(List.of(line), out.readAllLines());
         }
         assertEquals(2, process.waitFor());
     }
@@ -65,7 +66,8 @@ final class ServerTest {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             endsWith(
-                    "cannot listen on 127.0.0.1:%d: Address already in use".formatted(port),
+                    "\\S+Z ERROR replica0 cannot start: cannot listen on 127.0.0.1:%d: Address already in use"
+                            .formatted(port),
                     start("--host", "replica0", "--config", configuration(port)));
         }
     }
