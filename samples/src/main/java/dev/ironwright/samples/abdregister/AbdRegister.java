@@ -14,21 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Replicas keep a register that readers and writers use as if there were one copy of it.
+/// The ABD protocol of Attiya, Bar-Noy and Dolev: an atomic register built on majority quorums.
 ///
-/// The protocol of Attiya, Bar-Noy and Dolev. A client asks a majority what they store and takes
-/// the newest of it. A writer then stores something newer at a majority. A reader stores what it
-/// has read at a majority before it returns: without this write-back a later reader could find
-/// something older. Each client has one operation; a value is known by its timestamp.
+/// A client queries a majority and selects the highest timestamp. A writer then stores a higher
+/// timestamp at a majority. A reader writes its result back to a majority before returning;
+/// otherwise a later read could return an older value. Each client performs one operation, and
+/// values are identified by their timestamps.
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param writeBack false for readers that return what they read without storing it
-    /// @param recordsHistory whether what clients do and see is kept, for linearizability; it
-    ///     multiplies the states
+    /// @param writeBack whether readers write their result back before returning
+    /// @param recordsHistory whether to check linearizability, which adds many states
     public record Bounds(
             @Default("3") @Range(min = 1, max = 7) int replicas,
             @Default("1") @Range(min = 1, max = 5) int writers,
@@ -36,7 +35,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             @Default("true") boolean writeBack,
             @Default("false") boolean recordsHistory) {
 
-        /// Why replicas store.
+        /// The kinds of store request that replicas accept.
         public List<Purpose> purposes() {
             return writeBack ? List.of(Purpose.WRITE, Purpose.WRITE_BACK) : List.of(Purpose.WRITE);
         }
@@ -57,7 +56,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// Orders what is written: a later number is newer, and the writer breaks ties.
+    /// A version of the register, ordered by number and then by writer.
     public record Timestamp(int number, int writer) implements Comparable<Timestamp> {
 
         static final Timestamp START = new Timestamp(0, 0);
@@ -69,7 +68,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
                     : Integer.compare(writer, other.writer);
         }
 
-        /// What was written with it: each writer writes one value.
+        /// The value written with this timestamp. Each writer writes one value.
         String value() {
             return number == 0 ? UNWRITTEN : valueOf(writer);
         }
@@ -84,21 +83,21 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// What a client does with the register. A hasty reader does not write back.
+    /// The kind of client. A hasty reader skips the write-back phase.
     public enum Kind {
         WRITER,
         READER,
         HASTY_READER
     }
 
-    /// Why a replica stores: what a writer sends it always does, with write-back what anyone sends.
-    /// Where both apply, both are counted, as TLC counts the two sides of an "or".
+    /// The reason for a store: a write, or a write-back by any client. If both apply, two
+    /// transitions are counted, as TLC does for a disjunction.
     public enum Purpose {
         WRITE,
         WRITE_BACK
     }
 
-    /// How far a client is.
+    /// The phase of a client's operation.
     public enum Phase {
         IDLE,
         QUERY,
@@ -106,9 +105,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         DONE
     }
 
-    /// Reads or writes once.
+    /// A client that performs one read or write.
     ///
-    /// @param stamp what it has written or read, from the second phase on
+    /// @param stamp the timestamp written or read, set in the second phase
     public record Client(Kind kind, Phase phase, Timestamp stamp) {
 
         Client in(Phase next) {
@@ -116,35 +115,34 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// Stores the newest that it was told to store.
+    /// A replica, which keeps the highest timestamp that it has received.
     ///
     /// @param queried the clients whose query it has answered
-    /// @param stored the clients for which it has stored something
+    /// @param stored the clients whose store request it has acknowledged
     public record Replica(Timestamp stamp, Set<HostId> queried, Set<HostId> stored) {}
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface RegisterMessage extends Message {}
 
-    /// "What do you store?"
+    /// Requests a replica's current timestamp.
     public record Query() implements RegisterMessage {}
 
-    /// "I store this."
+    /// A replica's response to a query.
     public record Answer(Timestamp stamp) implements RegisterMessage {}
 
-    /// "Store this unless you store something newer."
+    /// Requests that a replica store a timestamp, unless its own is higher.
     public record Put(Kind by, Timestamp stamp) implements RegisterMessage {}
 
-    /// "I store it, or something newer."
+    /// Acknowledges a store request.
     public record Stored() implements RegisterMessage {}
 
-    /// The operation returns: a client tells this to itself.
+    /// Marks the completion of an operation. A client sends it to itself.
     public record Returned(Timestamp stamp) implements RegisterMessage {}
 
-    /// What real time demands of the operations; only the claims look at it.
+    /// Ghost variables that record the real-time order of operations.
     ///
-    /// @param newest the newest that an operation has returned
-    /// @param lower for each client, what was the newest when it started
-    /// @param seen what clients do and see
+    /// @param newest the highest timestamp that an operation has returned
+    /// @param lower the value of `newest` when each client started
     public record RealTime(Timestamp newest, List<Timestamp> lower, Seen seen)
             implements Ghost<RealTime> {
 
@@ -179,9 +177,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// What clients do and see; without clients when it is not kept.
+    /// The history of client operations; empty if recording is disabled.
     ///
-    /// @param writers how many of the clients write, the first ones
+    /// @param writers the number of writers, which have the lowest client indexes
     public record Seen(int writers, History history) {
 
         Seen started(int client) {
@@ -235,7 +233,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// A client starts its operation and asks all replicas what they store.
+    /// A client starts its operation by querying all replicas.
     public record Start() implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
@@ -254,7 +252,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// A client has the answers of a quorum: it takes the newest, or, as a writer, something newer.
+    /// After a quorum responds, a reader selects the highest timestamp and a writer a higher
+    /// one.
     public record ChooseStamp(List<HostId> quorum) implements ReadInbox<Client, Answer> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Answer> in, Local at) {
@@ -279,7 +278,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// A replica stores what a client sends, unless what it has is newer, and says so, once.
+    /// A replica stores a timestamp unless its own is higher, and acknowledges it once.
     public record Store(Purpose purpose) implements Receive<Replica, Put> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Put> in, Local at) {
@@ -292,7 +291,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// A majority stores what the client has written or read: its operation returns.
+    /// An operation returns after a majority has acknowledged its store request.
     public record Finish() implements ReadInbox<Client, Stored> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Stored> in, Local at) {
@@ -303,7 +302,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// Nobody returns something older than what had been returned before it started.
+    /// No operation returns an older timestamp than one that completed before it started.
     public record Atomic(Packet<Returned> returned, RealTime time) implements Invariant {
         @Override
         public boolean holds() {
@@ -312,7 +311,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
     }
 
-    /// Clients see one register that holds what was written last.
+    /// The history of operations is linearizable with respect to a single register.
     @When("recordsHistory")
     public record ActsAsOneRegister(RealTime time) implements Linearizable {
         @Override

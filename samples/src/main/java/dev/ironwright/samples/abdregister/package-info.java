@@ -1,4 +1,4 @@
-/// A register that replicas keep together, as by Attiya, Bar-Noy and Dolev.
+/// The ABD replicated atomic register, by Attiya, Bar-Noy and Dolev.
 @NullMarked
 package dev.ironwright.samples.abdregister;
 

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A sender gets values across to a receiver although the queues between them lose packets.
+/// The alternating bit protocol: reliable delivery over lossy FIFO channels.
 ///
-/// Each value travels with a bit, and the receiver sends back the bit of the last value it got.
-/// The sender repeats a value until its bit comes back, and gives the next value the other bit.
-/// Both repeat what they say as often as they like, so the length of the queues is bounded.
+/// Each value carries a bit, which the receiver acknowledges. The sender retransmits a value
+/// until its bit is acknowledged, and then flips the bit for the next value. Retransmissions
+/// are unlimited, so constraints bound the channel lengths.
 public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
 
-    /// How many different values there are, and how many packets a queue may hold.
+    /// The number of distinct values and the maximum channel length.
     ///
-    /// @param fair true when both keep talking, and what is sent often enough arrives
+    /// @param fair whether to assume fair retransmission and delivery
     public record Bounds(
             @Default("2") @Range(min = 1, max = 100) int values,
             @Default("2") @Range(min = 0, max = 100) int queue,
@@ -27,7 +27,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// Tells one packet from the next.
+    /// A one-bit sequence number.
     public enum Bit {
         ZERO,
         ONE;
@@ -37,23 +37,20 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// Has values to send.
+    /// The state of the sender.
     ///
-    /// @param bit the bit of the last value that it sent
-    /// @param acknowledged the last bit that came back
-    /// @param sent the last value that it sent
+    /// @param bit the bit of the last value sent
+    /// @param acknowledged the last bit acknowledged
+    /// @param sent the last value sent
     public record Sender(Bit bit, Bit acknowledged, int sent) {}
 
-    /// Takes the values.
-    ///
-    /// @param bit the bit of the last value that it took
-    /// @param received the last value that it took
+    /// The state of the receiver: the last value received and its bit.
     public record Receiver(Bit bit, int received) {}
 
     /// A value and its bit.
     public record Frame(Bit bit, int value) implements Message {}
 
-    /// The bit of the last value that was taken.
+    /// Acknowledges the bit of the last value received.
     public record Acknowledgement(Bit bit) implements Message {}
 
     /// Both ends start with the same bit, whichever it is.
@@ -105,7 +102,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// The receiver takes what comes; what comes again is the same value.
+    /// The receiver accepts a frame. A duplicate leaves its state unchanged.
     public record TakeValue() implements Receive<Receiver, Frame> {
         @Override
         public Outcome<Receiver> step(Receiver self, Packet<Frame> in, Local at) {
@@ -113,7 +110,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// The receiver says what it took last, whether or not anybody asks.
+    /// The receiver acknowledges its current bit, which it may do at any time.
     public record Acknowledge() implements HostAction<Receiver> {
         @Override
         public Outcome<Receiver> step(Receiver self, Local at) {
@@ -121,7 +118,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// The sender hears what was taken last.
+    /// The sender receives an acknowledgement.
     public record HearAcknowledgement() implements Receive<Sender, Acknowledgement> {
         @Override
         public Outcome<Sender> step(Sender self, Packet<Acknowledgement> in, Local at) {
@@ -129,7 +126,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// When the sender believes that a value has arrived, it has.
+    /// An acknowledged value has been received.
     public record AcknowledgedHasArrived(At<Sender> sender, At<Receiver> receiver)
             implements Invariant {
         @Override
@@ -150,7 +147,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// A value comes again only as it came before.
+    /// A frame with an unchanged bit does not change the receiver's value.
     public record OldBitBringsNothingNew(Change<Receiver> receiver) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -159,7 +156,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// What is sent is taken.
+    /// Every value sent is eventually received.
     @When("fair")
     public record SentIsTaken(At<Sender> sender, At<Receiver> receiver, @In("data") int value)
             implements LeadsTo {
@@ -175,7 +172,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// The queue to the receiver is not too long.
+    /// Bounds the length of the channel to the receiver.
     public record FramesFit(Inbox<Frame> frames, Bounds bounds) implements Constraint {
         @Override
         public boolean holds() {
@@ -183,7 +180,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
         }
     }
 
-    /// The queue to the sender is not too long.
+    /// Bounds the length of the channel to the sender.
     public record AcknowledgementsFit(Inbox<Acknowledgement> acknowledgements, Bounds bounds)
             implements Constraint {
         @Override

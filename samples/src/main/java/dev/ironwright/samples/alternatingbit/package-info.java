@@ -1,4 +1,4 @@
-/// Sending values over queues that lose packets.
+/// The alternating bit protocol.
 @NullMarked
 package dev.ironwright.samples.alternatingbit;
 

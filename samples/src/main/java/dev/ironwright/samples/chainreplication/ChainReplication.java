@@ -11,21 +11,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Servers in a chain keep one log: writes go in at the head, and are safe when the tail has them.
+/// Chain replication: writes enter at the head and are acknowledged by the tail.
 ///
-/// Van Renesse and Schneider's chain replication. A server appends what comes from its
-/// predecessor and hands it on; the tail acknowledges. When a server crashes, its predecessor
-/// sends its successor whatever that has missed. The head does not crash here, and a crash is
-/// noticed at once.
+/// The protocol is by van Renesse and Schneider. Each server appends a write to its log and
+/// forwards it. After a crash, the predecessor sends the successor the writes that it missed.
+/// In this model the head never crashes, and crashes are detected immediately.
 public final class ChainReplication implements Protocol<ChainReplication.Bounds> {
 
-    /// How long the chain is, how much is written, and how many servers may crash.
+    /// The numbers of servers, writes and crashes.
     public record Bounds(
             @Default("3") @Range(min = 1, max = 10) int servers,
             @Default("3") @Range(min = 0, max = 10) int writes,
             @Default("0") @Range(min = 0, max = 9) int crashes) {
 
-        /// The places in the chain, from 0.
+        /// The 0-based positions in the chain.
         public List<Integer> places() {
             return IntStream.range(0, servers).boxed().toList();
         }
@@ -36,9 +35,9 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// A server; when it has crashed, all that it had is gone.
+    /// A server in the chain. A crash erases its state.
     ///
-    /// @param incoming what its predecessor has sent and it has not yet received
+    /// @param incoming the writes in flight from its predecessor
     public record Server(boolean alive, List<Integer> log, List<Integer> incoming) {
 
         static final Server CRASHED = new Server(false, List.of(), List.of());
@@ -57,9 +56,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// The whole chain.
-    ///
-    /// @param acknowledged the writes whose clients were told that they are safe
+    /// The global state: all servers, and the writes acknowledged to clients.
     public record Chain(List<Server> servers, ImmutableSortedSet<Integer> acknowledged) {
 
         public Chain {
@@ -142,7 +139,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// The tail has a write, so its client is told that it is safe.
+    /// The tail acknowledges a write in its log to the client.
     public record Acknowledge(@In("requests") int write) implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
@@ -174,7 +171,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// Nobody's log is ahead of the logs up the chain, or other than they are.
+    /// Each live server's log is a prefix of the logs upstream.
     public record LogsArePrefixes(
             Chain chain, @In("places") int upstream, @In("places") int downstream)
             implements Invariant {
@@ -190,7 +187,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// What was acknowledged is in the log of every server that is alive.
+    /// Every acknowledged write is in the log of every live server.
     public record AcknowledgedIsSafe(Chain chain, @In("places") int place) implements Invariant {
         @Override
         public boolean holds() {
@@ -199,7 +196,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// All writes can become safe.
+    /// All writes can be acknowledged.
     public record AllAcknowledged(Chain chain, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -207,7 +204,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
     }
 
-    /// All writes are safe.
+    /// The protocol terminates when all writes are acknowledged.
     public record Finished(Chain chain, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -1,4 +1,4 @@
-/// A log that is kept by a chain of servers.
+/// Chain replication of a log.
 @NullMarked
 package dev.ironwright.samples.chainreplication;
 

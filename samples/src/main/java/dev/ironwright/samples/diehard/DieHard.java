@@ -2,13 +2,13 @@ package dev.ironwright.samples.diehard;
 
 import dev.ironwright.protocols.*;
 
-/// Two jugs without marks and a fountain: can four gallons be measured with three and five?
+/// The water jug puzzle: measure four gallons with a three-gallon and a five-gallon jug.
 ///
-/// The puzzle from the film "Die Hard 3". The model claims that it cannot be done; the shortest
-/// trace that refutes the claim is the shortest solution.
+/// The puzzle is from the film "Die Hard 3". An invariant states that it is never solved, so
+/// the shortest counterexample is the shortest solution.
 public final class DieHard implements Protocol<DieHard.Bounds> {
 
-    /// How much the jugs hold, and how much is wanted.
+    /// The capacities of the jugs and the target amount.
     public record Bounds(
             @Default("3") @Range(min = 0, max = 1000) int small,
             @Default("5") @Range(min = 0, max = 1000) int big,
@@ -80,7 +80,7 @@ public final class DieHard implements Protocol<DieHard.Bounds> {
         }
     }
 
-    /// The big jug never holds what is wanted. That this is false is the point of the puzzle.
+    /// The big jug never holds the target amount. A counterexample solves the puzzle.
     public record NotSolved(Jugs jugs, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {

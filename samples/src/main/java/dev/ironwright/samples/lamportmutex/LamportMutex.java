@@ -6,24 +6,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Processes that share no memory enter a critical section one at a time, in the order of their clocks.
+/// Lamport's distributed mutual exclusion algorithm, which orders requests by logical clocks.
 ///
-/// Lamport's algorithm. Who wants to enter tells all others the time on its logical clock. It enters
-/// when everybody has acknowledged that, and no request that it knows of is older than its own.
+/// A process broadcasts a timestamped request. It enters the critical section when all others
+/// have acknowledged the request and it knows of no earlier one.
 public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param lastTime no clock goes beyond this
     public record Bounds(
             @Default("3") @Range(min = 1, max = 6) int processes,
             @Default("4") @Range(min = 1, max = 100) int lastTime) {}
 
-    /// One of the processes.
+    /// The state of a process.
     ///
-    /// @param clock the logical clock: greater than every time that the process has heard of
-    /// @param requests the time of each process's request, as far as this one knows; 0 for none
-    /// @param acknowledged which processes know of this one's request
+    /// @param clock the logical clock, which exceeds every timestamp received
+    /// @param requests the timestamp of each process's known request, or 0
+    /// @param acknowledged which processes have acknowledged this one's request
     public record Node(
             int clock, List<Integer> requests, List<Boolean> acknowledged, boolean critical) {
 
@@ -70,13 +70,13 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// A process wants to enter since this time.
+    /// A timestamped request to enter the critical section.
     public record Request(int time) implements Message {}
 
-    /// The request was heard.
+    /// Acknowledges a request.
     public record Acknowledge() implements Message {}
 
-    /// A process has left.
+    /// Announces that the sender has left the critical section.
     public record Release() implements Message {}
 
     @Override
@@ -96,7 +96,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
                 .over(Network.ORDERED);
     }
 
-    /// A process tells all others that it wants to enter.
+    /// A process broadcasts a request to enter the critical section.
     public record Ask() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
@@ -106,7 +106,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// Another hears that, and sets its clock beyond the request's time.
+    /// A process records and acknowledges a request, and advances its clock past the timestamp.
     public record HearRequest(Bounds bounds) implements Receive<Node, Request> {
         @Override
         public Outcome<Node> step(Node self, Packet<Request> in, Local at) {
@@ -118,7 +118,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// A process hears that another knows of its request.
+    /// A process receives an acknowledgement of its request.
     public record HearAcknowledgement() implements Receive<Node, Acknowledge> {
         @Override
         public Outcome<Node> step(Node self, Packet<Acknowledge> in, Local at) {
@@ -126,7 +126,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// A process enters when everybody knows of its request and it is the oldest.
+    /// A process enters when its request is the oldest and all others have acknowledged it.
     public record Enter() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
@@ -137,7 +137,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// It leaves, and tells everybody.
+    /// A process leaves the critical section and broadcasts a release.
     public record Leave() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
@@ -147,7 +147,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// Another forgets the request.
+    /// A process receives a release and removes the sender's request.
     public record HearRelease() implements Receive<Node, Release> {
         @Override
         public Outcome<Node> step(Node self, Packet<Release> in, Local at) {
@@ -155,7 +155,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// No two are inside at the same time.
+    /// At most one process is in the critical section.
     public record MutualExclusion(At<Node> one, At<Node> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -164,7 +164,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// Whoever is inside knows of no older request than its own.
+    /// A process in the critical section knows of no request older than its own.
     public record InsideInOrder(At<Node> inside) implements Invariant {
         @Override
         public boolean holds() {
@@ -172,7 +172,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// Somebody who did not ask first gets in too.
+    /// The process with the highest index can enter the critical section.
     public record LastOneEnters(At<Node> process) implements Reachable {
         @Override
         public boolean holds() {
@@ -181,7 +181,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         }
     }
 
-    /// The bounds end the search, not the algorithm.
+    /// Disables deadlock detection, because the clock bound eventually blocks all processes.
     public record TimeIsUp() implements Final {
         @Override
         public boolean holds() {

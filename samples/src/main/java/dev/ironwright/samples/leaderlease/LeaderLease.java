@@ -5,20 +5,19 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.Optional;
 
-/// A leader who is cut off stops leading by itself, because its time is up.
+/// Leader leases with bounded clock skew: an isolated leader steps down when its lease expires.
 ///
-/// Leases are by Gray and Cheriton (SOSP 1989). An arbiter lends the lead to one server at a time,
-/// until its clock shows some tick, and lends it to another only then. No two clocks are further
-/// apart than a bound that everybody knows, and a leader stops that much earlier: its clock may be
-/// slow. So nobody has to be told that the lead has gone to somebody else, and nobody could be told:
-/// the network may fall apart.
+/// Leases are by Gray and Cheriton (SOSP 1989). An arbiter grants a lease to one server, and to
+/// another only after it has expired on the arbiter's clock. A leader steps down early by the
+/// maximum skew, in case its clock is slow. No revocation message is needed, so the protocol is
+/// safe under network partitions.
 public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param length for how many ticks the lead is lent
-    /// @param skew how far two clocks may be apart
-    /// @param fair true when time goes on, and the arbiter lends the lead when it can
+    /// @param length the duration of a lease, in ticks
+    /// @param skew the maximum difference between two clocks
+    /// @param fair whether clocks keep ticking and the arbiter keeps granting leases
     public record Bounds(
             @Default("2") @Range(min = 1, max = 4) int servers,
             @Default("5") @Range(min = 0, max = 20) int lastTick,
@@ -38,13 +37,13 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// Who has the lead, and until when by the arbiter's clock.
+    /// The arbiter's state: the lease holder, and the expiry time on the arbiter's clock.
     public record Arbiter(Optional<HostId> leader, int until) {}
 
-    /// The newest lease that it heard of.
+    /// A server's state: the latest lease that it received.
     public record Server(Lease lease) {}
 
-    /// "You lead until my clock shows this."
+    /// Grants leadership until the given tick of the arbiter's clock.
     public record Lease(int until) implements Message {}
 
     @Override
@@ -67,7 +66,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
                 : setup;
     }
 
-    /// The arbiter lends the lead, or gives who has it more time.
+    /// The arbiter grants or renews a lease.
     public record Lend(HostId server, Clock now, Bounds bounds) implements HostAction<Arbiter> {
         @Override
         public Outcome<Arbiter> step(Arbiter self, Local at) {
@@ -78,7 +77,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// A server takes the lead.
+    /// A server receives a lease and becomes the leader.
     public record Lead(Clock now, Bounds bounds) implements Receive<Server, Lease> {
         @Override
         public Outcome<Server> step(Server self, Packet<Lease> in, Local at) {
@@ -104,8 +103,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// Whoever has the lead stops leading in time, though nobody tells it: by its own clock it does
-    /// not lead for longer than the lead is lent.
+    /// A leader steps down within the lease duration on its own clock, without being notified.
     @When("fair")
     public record LeaseRunsOut(Packet<Lease> lease, Environment now, Bounds bounds)
             implements Chain {
@@ -125,7 +123,8 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// The lead is lent again: as soon as a lease is over by the arbiter's clock, if not before.
+    /// The arbiter grants a new lease, at the latest after the current one expires on its
+    /// clock.
     @When("fair")
     public record LeadIsLentOn(
             Packet<Lease> lease, At<Arbiter> arbiter, Environment now, Bounds bounds)
@@ -146,7 +145,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// Another server can lead while the old leader is cut off and knows of nothing.
+    /// A new leader can take over while the old one is partitioned from it.
     @When("canFallApart")
     public record LeadsOn(At<Server> old, At<Server> leader, Environment now, Bounds bounds)
             implements Reachable {
@@ -159,7 +158,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
     }
 
-    /// All clocks have run down.
+    /// The model terminates when all clocks reach the last tick.
     public record TimeIsUp(Environment now, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -1,4 +1,4 @@
-/// Leading for a time that clocks measure.
+/// Leader leases with bounded clock skew.
 @NullMarked
 package dev.ironwright.samples.leaderlease;
 

@@ -6,14 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Candidates ask voters for their vote; whoever has more than half of them leads.
+/// Leader election by majority vote, with crashes and an unreliable network.
 ///
-/// A voter has one vote. It writes down whom it gave it to before it says so, and what is written
-/// down survives a crash: that is all that keeps a voter who crashed from voting twice. Packets may
-/// be lost and doubled on the way.
+/// Each voter has one vote, which it persists before replying, so that it cannot vote twice
+/// after a crash. Packets may be lost or duplicated.
 public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param crashes how often voters may crash, all together
     public record Bounds(
@@ -28,9 +27,9 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// A candidate.
+    /// A candidate for leader.
     ///
-    /// @param votes who votes for it
+    /// @param votes the voters whose votes it has received
     public record Candidate(boolean asked, Set<HostId> votes) {
 
         public Candidate {
@@ -38,22 +37,22 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// A voter.
+    /// The state of a voter.
     ///
-    /// @param vote on disk: whom it votes for
-    /// @param told in memory: true when it has answered somebody since it started
+    /// @param vote the candidate that it voted for (durable)
+    /// @param told whether it has replied since it last started (volatile)
     public record Voter(Optional<HostId> vote, boolean told) {
 
-        /// What is left after a crash.
+        /// Returns the state that survives a crash.
         Voter afterCrash() {
             return new Voter(vote, false);
         }
     }
 
-    /// "Vote for me."
+    /// Requests a vote.
     public record Ask() implements Message {}
 
-    /// "You have my vote."
+    /// Grants a vote.
     public record Vote() implements Message {}
 
     @Override
@@ -79,7 +78,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         return new Voter(Optional.empty(), false);
     }
 
-    /// A candidate asks everybody.
+    /// A candidate requests votes from all voters.
     public record Stand() implements HostAction<Candidate> {
         @Override
         public Outcome<Candidate> step(Candidate self, Local at) {
@@ -88,7 +87,8 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// A voter votes, and tells whoever asks again what it told before.
+    /// A voter votes for the first candidate that requests it, and repeats that vote on a
+    /// retry.
     public record Answer() implements Receive<Voter, Ask> {
         @Override
         public Outcome<Voter> step(Voter self, Packet<Ask> in, Local at) {
@@ -98,7 +98,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// A candidate counts a voter once, however often it hears of the vote.
+    /// A candidate counts a vote, ignoring duplicates.
     public record Count() implements Receive<Candidate, Vote> {
         @Override
         public Outcome<Candidate> step(Candidate self, Packet<Vote> in, Local at) {
@@ -121,7 +121,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// Whom a voter voted for, it voted for for good.
+    /// A voter never changes its vote.
     public record VotesStand(Change<Voter> voter) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -138,7 +138,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    /// It may end without one: votes can be lost, and there can be a tie.
+    /// The election may end without a leader, after lost votes or a tie.
     public record MayEnd() implements Final {
         @Override
         public boolean holds() {

@@ -9,17 +9,16 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
-/// The lock travels around a ring of hosts; at most one host holds it.
+/// IronFleet's distributed lock: hosts pass a lock around a ring, and at most one holds it.
 ///
-/// This is IronFleet's lock service. The lock is handed on in numbered epochs, so that a transfer
-/// which arrives late, or twice, is known to be stale. The network keeps every packet ever sent: it
-/// may lose, repeat, delay and reorder them all, and the lock is safe all the same.
+/// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
+/// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
 public final class Lock implements Protocol<Lock.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param lastEpoch the epoch in which nobody hands the lock on any more
-    /// @param fair true when every host goes on taking steps, and what is sent arrives
+    /// @param lastEpoch the epoch in which the lock stops being transferred
+    /// @param fair whether to assume fair scheduling and delivery
     public record Bounds(
             @Default("3") @Range(min = 1, max = 50) int hosts,
             @Default("6") @Range(min = 1, max = 1000) long lastEpoch,
@@ -30,7 +29,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
             return IntStream.rangeClosed(1, (int) lastEpoch).boxed().toList();
         }
 
-        /// What a host may take for the epoch in which it last held the lock.
+        /// The possible values of a host's epoch.
         public List<Long> epochsOrNone() {
             return LongStream.rangeClosed(0, lastEpoch).boxed().toList();
         }
@@ -49,16 +48,16 @@ public final class Lock implements Protocol<Lock.Bounds> {
     /// @param epoch the epoch in which it last held the lock; 0 when it never did
     public record Host(boolean held, @In("epochsOrNone") long epoch) {}
 
-    /// What hosts tell each other.
+    /// The messages of the protocol.
     public sealed interface LockMessage extends Message {}
 
-    /// "The lock is yours in this epoch."
+    /// Transfers the lock to the receiver for the given epoch.
     public record Transfer(long epoch) implements LockMessage {}
 
-    /// "I hold the lock in this epoch."
+    /// Announces that the sender holds the lock in the given epoch.
     public record Locked(long epoch) implements LockMessage {}
 
-    /// Who was given the lock, epoch by epoch: what the service has done, for the claims alone.
+    /// A ghost variable that lists the lock holder of each epoch.
     public record History(@AtMost("lastEpoch") List<HostId> holders) implements Ghost<History> {
 
         public History {
@@ -136,7 +135,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// Whoever announced the lock had been handed it.
+    /// Every announcement of the lock has a matching transfer.
     public record LockedWasTransferred(Packet<Locked> locked)
             implements Witnessed<Packet<Transfer>> {
         @Override
@@ -148,7 +147,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// The lock was sent to the host that history gives it to, in the epoch that was announced.
+    /// Every transfer is addressed to the holder that the history records for its epoch.
     public record TransferIsHistory(Packet<Transfer> transfer, History history)
             implements Invariant {
         @Override
@@ -158,7 +157,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// The one who holds the lock is the last in history, and knows that epoch.
+    /// The lock holder is the last host in the history, and is in the latest epoch.
     public record HolderIsLast(At<Host> host, History history) implements Conjunction {
         @Override
         public List<Part> parts() {
@@ -177,7 +176,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// Seen from outside, this is a history of who has had the lock.
+    /// The protocol refines a lock service whose state is the sequence of holders.
     public record HistoryOfHolders(History history, Bounds bounds)
             implements Refinement<LockSpec.Service> {
         @Override
@@ -191,7 +190,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// Whoever announced the lock is the one whom the service had given it to in that epoch.
+    /// Every announcement comes from the specification's holder for that epoch.
     public record LockedIsHistory(Packet<Locked> locked, LockSpec.Service service)
             implements Invariant {
         @Override
@@ -200,7 +199,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// A host is past every epoch that was its own and is over.
+    /// A host's epoch is at least every completed epoch in which it held the lock.
     public record PastIsPast(At<Host> host, History history, int epoch) implements Invariant {
         @Override
         public boolean holds() {
@@ -209,7 +208,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// A host's epoch never falls.
+    /// A host's epoch never decreases.
     public record EpochGrows(Change<Host> host) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -217,7 +216,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// Every host gets the lock, because it goes from host to host.
+    /// Every host eventually holds the lock.
     @When("comesRound")
     public record EveryHostGetsTheLock(At<Host> host, Hosts<Host> all) implements Chain {
         @Override
@@ -251,7 +250,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// The lock can get to the last host on the ring, when there are epochs enough.
+    /// The lock can reach the last host on the ring, given enough epochs.
     public record LastHostHolds(At<Host> host, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -260,7 +259,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// Whoever takes the lock can say so.
+    /// A host can announce that it has acquired the lock.
     @When("isHandedOn")
     public record TakingIsAnnounced(Packet<Locked> locked) implements Reachable {
         @Override
@@ -269,7 +268,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// In the last epoch the lock stays where it is.
+    /// The protocol may terminate in the last epoch.
     public record LastEpoch(History history, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
@@ -277,7 +276,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// A host on the ring, which stands out while it holds the lock.
+    /// Draws a host on the ring, highlighted while it holds the lock.
     public record HostPicture(At<Host> host) implements Picture {
         @Override
         public Shape shape() {
@@ -289,7 +288,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
     }
 
-    /// The lock on its way.
+    /// Draws a lock transfer in flight.
     public record TransferPicture(Packet<Transfer> transfer) implements Picture {
         @Override
         public Shape shape() {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The lock service as its users see it: who has had the lock, one after the other.
+/// The specification of the lock service: a growing sequence of lock holders.
 public final class LockSpec implements Specification<LockSpec.Bounds> {
 
-    /// Who may have the lock, and how often it changes hands.
+    /// The numbers of hosts and epochs.
     public record Bounds(
             @Default("3") @Range(min = 1, max = 50) int hosts,
             @Default("6") @Range(min = 1, max = 1000) long lastEpoch) {
@@ -52,7 +52,7 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
         }
     }
 
-    /// In the last epoch the lock stays where it is.
+    /// The protocol may terminate in the last epoch.
     public record LastEpoch(Service service, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -7,14 +7,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Several locks travel round one ring of hosts, each on its own; no lock has two holders.
+/// Several independent copies of IronFleet's lock on one ring of hosts.
 ///
-/// This is IronFleet's lock service several times over, and a holder may hand a lock past some of
-/// its neighbours. The number of states has a closed form, which makes it a good load for a search:
-/// (1 + 2(D + D² + … + D^(E-1)))^K for K locks, E epochs and a reach of D.
+/// A holder may skip neighbours when it transfers a lock. The model is a useful benchmark
+/// because its state count has a closed form: (1 + 2(D + D² + … + D^(E-1)))^K for K locks, E
+/// epochs and a maximum transfer distance of D.
 public final class LockRing implements Protocol<LockRing.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param epochs the last epoch that a lock is handed over to
     /// @param reach how far round the ring a lock can be handed at once
@@ -35,14 +35,14 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
         }
     }
 
-    /// What a host knows of one lock.
+    /// A host's state for one lock.
     ///
-    /// @param epoch the epoch in which it last held the lock; 0 when it never did
+    /// @param epoch the epoch in which it last held the lock, or 0
     public record Tenure(boolean held, int epoch) {}
 
     /// A host on the ring.
     ///
-    /// @param locks what it knows of each lock, by the lock's number
+    /// @param locks its state for each lock, by lock number
     public record Host(List<Tenure> locks) {
 
         public Host {
@@ -60,13 +60,13 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
         }
     }
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface LockMessage extends Message {}
 
-    /// "The lock is yours in this epoch."
+    /// Transfers the lock to the receiver for the given epoch.
     public record Transfer(int lock, int epoch) implements LockMessage {}
 
-    /// "I hold the lock in this epoch."
+    /// Announces that the sender holds the lock in the given epoch.
     public record Locked(int lock, int epoch) implements LockMessage {}
 
     @Override
@@ -133,7 +133,7 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
         }
     }
 
-    /// Nobody holds a lock that it could still hand on.
+    /// The protocol terminates when every held lock is in its last epoch.
     public record LastEpoch(At<Host> host, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

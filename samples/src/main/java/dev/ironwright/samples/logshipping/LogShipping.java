@@ -5,14 +5,14 @@ import dev.ironwright.protocols.*;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A primary copies its log to a backup over a connection that may break.
+/// Primary-backup log replication over a connection that may break.
 ///
-/// While it stands, everything arrives in the order sent. When it breaks, what is under way is lost,
-/// and what is sent afterwards arrives as if nothing had happened. So entries are numbered by their
-/// place: the backup takes the one that comes next in its log, and asks for what it misses.
+/// The connection delivers in order, but a break silently loses the packets in flight. Entries
+/// therefore carry their log index: the backup appends only the next entry, and requests
+/// retransmission when it detects a gap.
 public final class LogShipping implements Protocol<LogShipping.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param entries how long the log may become
     /// @param values how many different entries there are
@@ -22,13 +22,13 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
             @Default("2") @Range(min = 1, max = 5) int values,
             @Default("1") @Range(min = 0, max = 3) int partitions) {
 
-        /// What can be written.
+        /// The values that can be written.
         public List<Integer> data() {
             return List.of(1, 2, 3, 4, 5).subList(0, values);
         }
     }
 
-    /// Whom clients write to.
+    /// The primary, which accepts writes.
     public record Primary(List<Integer> log) {
 
         public Primary {
@@ -36,7 +36,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         }
     }
 
-    /// Who is to have all that the primary has.
+    /// The backup, which replicates the primary's log.
     public record Backup(List<Integer> log) {
 
         public Backup {
@@ -44,10 +44,10 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         }
     }
 
-    /// "This stands at this place of my log."
+    /// A log entry and its index.
     public record Entry(int place, int value) implements Message {}
 
-    /// "I have nothing from this place on."
+    /// Requests retransmission of the entry at the given index.
     public record Missing(int place) implements Message {}
 
     @Override
@@ -65,7 +65,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         return longer;
     }
 
-    /// The primary writes this to its log, and sends it to the backup once.
+    /// The primary appends a value to its log and sends it to the backup once.
     public record Write(@In("data") int value, Bounds bounds) implements HostAction<Primary> {
         @Override
         public Outcome<Primary> step(Primary self, Local at) {
@@ -75,7 +75,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         }
     }
 
-    /// The backup takes the entry that comes next; from a later one it sees that some were lost.
+    /// The backup appends the next entry, or requests retransmission if it detects a gap.
     public record Take() implements Receive<Backup, Entry> {
         @Override
         public Outcome<Backup> step(Backup self, Packet<Entry> in, Local at) {
@@ -96,7 +96,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         }
     }
 
-    /// What the backup has is how the primary's log begins.
+    /// The backup's log is a prefix of the primary's.
     public record BackupAgrees(At<Primary> primary, At<Backup> backup) implements Invariant {
         @Override
         public boolean holds() {
@@ -114,7 +114,7 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         }
     }
 
-    /// It may end before: nobody notices that the last entry was lost.
+    /// Replication may stop early, because the loss of the last entry goes undetected.
     public record MayEnd() implements Final {
         @Override
         public boolean holds() {

@@ -5,14 +5,14 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Missionaries and cannibals cross a river, and on no bank may the cannibals be more.
+/// The missionaries and cannibals river-crossing puzzle.
 ///
-/// The boat does not cross by itself, and on a bank without missionaries there may be as many
-/// cannibals as like to. The model claims that somebody always stays behind; the shortest trace
-/// that refutes the claim is the shortest solution.
+/// The boat cannot cross empty, and missionaries must never be outnumbered on either bank. An
+/// invariant states that the puzzle is never solved, so the shortest counterexample is the
+/// shortest solution.
 public final class Missionaries implements Protocol<Missionaries.Bounds> {
 
-    /// How many there are, and how many the boat takes.
+    /// The numbers of missionaries and cannibals, and the boat's capacity.
     public record Bounds(
             @Default("3") @Range(min = 0, max = 1000) int missionaries,
             @Default("3") @Range(min = 0, max = 1000) int cannibals,
@@ -34,7 +34,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         }
     }
 
-    /// Who is on the first bank, and where the boat is; everybody else is on the second bank.
+    /// The number of people of each kind on the first bank, and the position of the boat.
     public record River(int missionaries, int cannibals, Bank boat) {}
 
     @Override
@@ -46,7 +46,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         return missionaries > 0 && missionaries < cannibals;
     }
 
-    /// Some of those who are where the boat is cross over.
+    /// The boat carries some people to the other bank.
     public record Cross(@In("seats") int missionaries, @In("seats") int cannibals, Bounds bounds)
             implements SharedAction<River> {
         @Override
@@ -66,7 +66,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         }
     }
 
-    /// Someone is still on the first bank. That this is false is the point of the puzzle.
+    /// At least one person is on the first bank. A counterexample solves the puzzle.
     public record NotSolved(River river) implements Invariant {
         @Override
         public boolean holds() {
@@ -74,7 +74,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         }
     }
 
-    /// Where nobody can cross, the puzzle has no solution, which is no deadlock.
+    /// A state with no legal crossing is not reported as a deadlock.
     public record MayStop() implements Final {
         @Override
         public boolean holds() {

@@ -1,4 +1,4 @@
-/// The puzzle of the river that must be crossed.
+/// The missionaries and cannibals puzzle.
 @NullMarked
 package dev.ironwright.samples.missionaries;
 

@@ -1,9 +1,9 @@
 package dev.ironwright.samples.multipaxos;
 
-/// Votes, in every slot, and remembers what it must.
+/// The state of a Multi-Paxos acceptor.
 ///
-/// @param promised it takes part in no ballot before this one
-/// @param votes its newest votes
+/// @param promised the highest ballot that it has promised
+/// @param votes its latest vote in each slot
 public record Acceptor(int promised, Votes votes) {
 
     static final Acceptor NEW = new Acceptor(0, Votes.NONE);

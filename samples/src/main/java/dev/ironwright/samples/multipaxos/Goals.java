@@ -4,10 +4,10 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.multipaxos.PaxosMessage.Accept;
 import dev.ironwright.samples.multipaxos.Votes.Command;
 
-/// What can happen, and should.
+/// Reachability goals, which show that the model exercises the protocol's main cases.
 interface Goals {
 
-    /// A learner knows what is in every slot.
+    /// A learner learns the command of every slot.
     record AllSlotsLearned(At<Learner> learner, MultiPaxos.Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -15,7 +15,7 @@ interface Goals {
         }
     }
 
-    /// A leader proposes again what another one's client wanted.
+    /// A leader re-proposes a command that originated with another leader.
     @When("leadersAlternate")
     record VoteIsCarriedOver(Packet<Accept> proposal) implements Reachable {
         @Override
@@ -25,7 +25,7 @@ interface Goals {
         }
     }
 
-    /// Nothing is chosen for a slot, and a command for the next: the gap was filled.
+    /// A no-op fills a gap before a slot with a chosen command.
     @When("gapsAreFilled")
     record GapIsFilled(At<Learner> learner) implements Reachable {
         @Override

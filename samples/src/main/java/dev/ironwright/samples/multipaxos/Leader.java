@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableSortedSet;
 
 import dev.ironwright.protocols.HostId;
 
-/// Leads ballots, one after the other, each for all slots.
+/// The state of a Multi-Paxos leader. Each of its ballots covers all slots.
 ///
-/// @param ballot its ballot, 0 before the first
-/// @param promised the acceptors whose promise for this ballot it has heard, until it leads
-/// @param votes the newest votes that it was told of in these promises
-/// @param next the first slot that it has proposed nothing for, 0 until it leads
+/// @param ballot the current ballot, or 0 before the first
+/// @param promised the acceptors that have promised this ballot, during phase 1
+/// @param votes the latest votes reported in their promises
+/// @param next the next free slot, or 0 during phase 1
 public record Leader(int ballot, ImmutableSortedSet<HostId> promised, Votes votes, int next) {
 
     static final Leader NEW = new Leader(0, ImmutableSortedSet.of(), Votes.NONE, 0);

@@ -6,9 +6,9 @@ import dev.ironwright.samples.multipaxos.Votes.Command;
 
 import java.util.TreeMap;
 
-/// Finds out what is chosen.
+/// The state of a Multi-Paxos learner.
 ///
-/// @param learned the commands that it knows to be chosen, by slot
+/// @param learned the commands known to be chosen, by slot
 public record Learner(ImmutableSortedMap<Integer, Command> learned) {
 
     static final Learner NEW = new Learner(ImmutableSortedMap.of());

@@ -5,17 +5,16 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Leaders get commands into a row of slots, each as Paxos gets one value.
+/// Multi-Paxos: consensus on a log of commands, with one Paxos instance per slot.
 ///
-/// Lamport's "The Part-Time Parliament" and the end of "Paxos Made Simple". A ballot is for all
-/// slots: its leader asks the acceptors once to prepare, and a promise tells the last vote in each
-/// slot. When a majority has promised, the leader proposes the newest of these votes again, slot by
-/// slot, and a command that does nothing where there was none before the last of them; after that
-/// it puts a new command into the next slot whenever its client has one, in phase 2 alone.
+/// Based on Lamport's "The Part-Time Parliament" and "Paxos Made Simple". A leader runs phase 1
+/// once for all slots, and each promise reports the acceptor's last vote in every slot. After a
+/// majority has promised, the leader re-proposes the latest vote in each slot and fills gaps
+/// with no-ops. New commands then need only phase 2.
 public final class MultiPaxos
         implements Protocol<MultiPaxos.Bounds>, PhaseOne, PhaseTwo, Safety, Goals {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param lastBallot ballots have numbers from 1, which the leaders own in turn
     /// @param lastSlot slots have numbers from 1
@@ -59,7 +58,7 @@ public final class MultiPaxos
                 .symmetric(Acceptor.class);
     }
 
-    /// No leader has a ballot left: the rest is up to the network.
+    /// The model may terminate once the leaders have used all their ballots.
     public record BallotsUsed(At<Leader> leader, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

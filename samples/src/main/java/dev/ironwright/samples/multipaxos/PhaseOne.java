@@ -7,10 +7,10 @@ import dev.ironwright.samples.multipaxos.PaxosMessage.Promise;
 import dev.ironwright.samples.multipaxos.Votes.Command;
 import dev.ironwright.samples.multipaxos.Votes.Vote;
 
-/// How a leader gets a ballot to lead: phase 1, once for all slots.
+/// The phase 1 actions of Multi-Paxos, in which a leader establishes a ballot for all slots.
 interface PhaseOne {
 
-    /// Phase 1a: a leader starts its next ballot, whatever became of the last.
+    /// Phase 1a: a leader starts its next ballot, abandoning the previous one.
     record StartBallot(MultiPaxos.Bounds bounds) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
@@ -20,7 +20,7 @@ interface PhaseOne {
         }
     }
 
-    /// Phase 1b: an acceptor promises, unless it has promised as much or more.
+    /// Phase 1b: an acceptor promises a ballot that is higher than its last promise.
     record GivePromise() implements Receive<Acceptor, Prepare> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Prepare> in, Local at) {
@@ -31,7 +31,7 @@ interface PhaseOne {
         }
     }
 
-    /// A leader hears a promise.
+    /// A leader receives a promise.
     record HearPromise() implements Receive<Leader, Promise> {
         @Override
         public Outcome<Leader> step(Leader self, Packet<Promise> in, Local at) {
@@ -42,7 +42,7 @@ interface PhaseOne {
         }
     }
 
-    /// A majority has promised: the leader proposes again what it was told of, and fills the gaps.
+    /// After a majority has promised, the leader re-proposes the reported votes and fills gaps.
     record TakeOver(MultiPaxos.Bounds bounds) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {

@@ -8,7 +8,7 @@ import dev.ironwright.samples.multipaxos.Votes.Vote;
 
 import java.util.Optional;
 
-/// How commands get into slots: phase 2, for each by itself.
+/// The phase 2 actions of Multi-Paxos, which choose a command for each slot independently.
 interface PhaseTwo {
 
     /// Phase 2a: a leader puts its client's command into the next slot.
@@ -22,7 +22,7 @@ interface PhaseTwo {
         }
     }
 
-    /// Phase 2b: an acceptor votes, unless it has promised not to.
+    /// Phase 2b: an acceptor votes, unless it has promised a higher ballot.
     record CastVote() implements Receive<Acceptor, Accept> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Accept> in, Local at) {

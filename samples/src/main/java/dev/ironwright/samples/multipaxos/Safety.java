@@ -10,9 +10,9 @@ import dev.ironwright.samples.multipaxos.Votes.Vote;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/// What is true at all times.
+/// The safety properties of Multi-Paxos.
 ///
-/// Every vote lies in the network for ever, so what is chosen is a fact that claims can read there.
+/// The network retains every packet, so claims derive the chosen commands from the votes in it.
 interface Safety {
 
     private static boolean isChosen(
@@ -20,7 +20,7 @@ interface Safety {
         return bounds.isMajority(votes.sources(vote::equals).size());
     }
 
-    /// At most one command is chosen for a slot, in whatever ballots.
+    /// At most one command is chosen per slot, across all ballots.
     record Agreement(Packets<Accepted> votes, int slot, MultiPaxos.Bounds bounds)
             implements Invariant {
         @Override
@@ -44,7 +44,7 @@ interface Safety {
         }
     }
 
-    /// What is chosen for a slot is what every newer ballot proposes for it.
+    /// Once a command is chosen for a slot, every higher ballot proposes that command.
     record ChosenSurvives(
             Packets<Accepted> votes, Packet<Accept> proposal, MultiPaxos.Bounds bounds)
             implements Invariant {
@@ -58,7 +58,7 @@ interface Safety {
         }
     }
 
-    /// Whatever is proposed is what some leader's client wants, or nothing.
+    /// Every proposal is a client's command or a no-op.
     record Validity(Packet<Accept> proposal) implements Witnessed<At<Leader>> {
         @Override
         public Optional<At<Leader>> witness(Iterable<At<Leader>> leaders) {
@@ -81,7 +81,7 @@ interface Safety {
         }
     }
 
-    /// Whatever is learned is chosen.
+    /// Only chosen values are learned.
     record LearnedIsChosen(
             At<Learner> learner, Packets<Accepted> votes, int slot, MultiPaxos.Bounds bounds)
             implements Invariant {
@@ -108,7 +108,8 @@ interface Safety {
         }
     }
 
-    /// A promise tells of no older vote in a slot than its sender has cast, then or ever after.
+    /// A promise reports a vote at least as recent as any that its sender casts in a lower
+    /// ballot.
     record PromiseIsTruthful(Packet<Promise> promise, Packet<Accepted> vote) implements Invariant {
         @Override
         public boolean holds() {
@@ -120,7 +121,7 @@ interface Safety {
         }
     }
 
-    /// A leader leaves no slot out: in its ballot it has proposed something for all before.
+    /// A leader that proposes for a slot has proposed for all earlier slots in the same ballot.
     record NoGapIsLeft(Packet<Accept> proposal, int slot) implements Witnessed<Packet<Accept>> {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> proposals) {

@@ -7,10 +7,10 @@ import dev.ironwright.protocols.HostId;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The newest vote in each slot that there is one for.
+/// The highest-ballot vote for each log slot that has a vote.
 public record Votes(ImmutableSortedMap<Integer, Vote> bySlot) {
 
-    /// What can be in a slot: what a leader's client asks for, or nothing.
+    /// The content of a log slot: a client's command or a no-op.
     public enum Command {
         RED,
         GREEN,
@@ -18,13 +18,13 @@ public record Votes(ImmutableSortedMap<Integer, Vote> bySlot) {
         YELLOW,
         NO_OP;
 
-        /// What the client of this leader asks for.
+        /// Returns the command that this leader's client submits.
         static Command of(HostId leader) {
             return values()[leader.index()];
         }
     }
 
-    /// What was voted for, and in which ballot.
+    /// A vote for a command in a ballot.
     public record Vote(int ballot, Command command) {}
 
     static final Votes NONE = new Votes(ImmutableSortedMap.of());

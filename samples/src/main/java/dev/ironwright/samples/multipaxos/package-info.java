@@ -1,4 +1,4 @@
-/// Paxos for a row of slots, with one leader for each ballot.
+/// Multi-Paxos: consensus on a log of commands.
 @NullMarked
 package dev.ironwright.samples.multipaxos;
 

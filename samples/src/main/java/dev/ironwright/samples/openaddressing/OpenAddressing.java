@@ -7,26 +7,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Threads add keys to one table without a lock for what is there already, while the table grows.
+/// A concurrent, resizable open-addressing hash set with lock-free lookups.
 ///
-/// This is a segment of Ironwright's own set of fingerprints. Keys lie in their order, each where it
-/// belongs or behind it. Looking takes no lock; what is not found is looked for again under the lock
-/// and then put, after the keys from there on were moved up, the last one first. When there is no
-/// way to move them, whoever holds the lock moves every key to the end of a larger table that begins
-/// at the same place, and from there to where it belongs. Each action is one read or write of the
-/// shared memory.
+/// This models one segment of Ironwright's own fingerprint set. Keys are kept sorted, each at
+/// or after its home slot. A thread that misses a key repeats the lookup under the lock, shifts
+/// the later keys up, last first, and inserts it. If there is no room, the table grows in
+/// place: all keys move to the end of the larger table, and then to their new slots. Each
+/// action is one access to shared memory.
 public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param keys every thread adds so many: from the last but one down to 1, and then the last
-    /// @param slots of the table before it grows to twice as many
+    /// @param keys each thread inserts the keys from `keys - 1` down to 1, and then `keys`
+    /// @param slots the table size before it doubles
     public record Bounds(
             @Default("2") @Range(min = 1, max = 4) int threads,
             @Default("3") @Range(min = 1, max = 7) int keys,
             @Default("2") @Range(min = 2, max = 4) int slots) {}
 
-    /// Where a thread is in its program.
+    /// A thread's program counter.
     public enum Place {
         READING_COUNT,
         LOOKING,
@@ -49,14 +48,14 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// A thread.
+    /// The local state of an inserting thread.
     ///
-    /// @param key what it adds now
-    /// @param count how many slots it believes there are
-    /// @param slot where it looks, or puts its key
-    /// @param free where it moves a key to next
-    /// @param carried what it has taken out while the table grows, or 0
-    /// @param fresh the keys that it found to be new
+    /// @param key the key being inserted
+    /// @param count the table size that it last read
+    /// @param slot the slot being probed or written
+    /// @param free the destination of the next key that it moves
+    /// @param carried the key that it has removed during a resize, or 0
+    /// @param fresh the keys that it inserted first
     public record Adder(
             Place place, int key, int count, int slot, int free, int carried, List<Integer> fresh) {
 
@@ -89,11 +88,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// What all threads read and write.
+    /// The shared hash table and its lock.
     ///
-    /// @param slots the keys, 0 where a slot is empty; there is room for the larger table
-    /// @param count in how many of the slots keys belong; the one behind them is always empty
-    /// @param locked true while a thread may write
+    /// @param slots the keys, or 0 for an empty slot, with room for the larger table
+    /// @param count the current table size; the following slot is always empty
     public record Memory(List<Integer> slots, int count, boolean locked) {
 
         public Memory {
@@ -136,7 +134,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// Where a key belongs: keys lie in their order.
+    /// Returns a key's home slot. The mapping preserves key order.
     static int home(int key, int keys, int count) {
         return (key - 1) * count / keys;
     }
@@ -153,7 +151,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
                 .symmetric(Adder.class);
     }
 
-    /// It reads how many slots there are, once before it looks and once more under the lock.
+    /// A thread reads the table size, before probing and again under the lock.
     public record ReadCount(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -166,7 +164,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It reads a slot; no lock is needed to find what is there.
+    /// A thread probes a slot without the lock.
     public record Look(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -178,7 +176,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It takes the lock, since it found nothing.
+    /// A thread acquires the lock after a failed lookup.
     public record Lock() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -188,7 +186,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It reads a slot under the lock.
+    /// A thread probes a slot under the lock.
     public record LookAgain() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -207,7 +205,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It moves a key up by one slot; the last one first, so that none is ever missing.
+    /// A thread shifts one key up. It starts with the last, so that no key is ever absent.
     public record MoveUp() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -219,8 +217,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It takes out the next key: the last one first while keys are gathered at the end of the
-    /// larger table, the first one first while they are spread from there.
+    /// A resizing thread removes the next key: in descending order while it gathers keys at the
+    /// end of the table, and in ascending order while it redistributes them.
     public record TakeOut() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -239,7 +237,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It puts back the key that it has taken out.
+    /// A resizing thread reinserts the key that it removed.
     public record PutBack(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -252,7 +250,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It puts its key: the key was new, and to nobody else.
+    /// A thread inserts its key and records it as new.
     public record Put() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -261,7 +259,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// It lets others write.
+    /// A thread releases the lock.
     public record Unlock(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
@@ -270,7 +268,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// A key is new to one thread at most, however many add it at once.
+    /// At most one thread reports a key as new.
     public record NewToOne(At<Adder> one, At<Adder> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -288,8 +286,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// What was added is found where a thread looks for it, even while others make way for a key;
-    /// only while the table grows may it be missed.
+    /// A lookup finds every inserted key, even during a shift, unless the table is being
+    /// resized.
     public record NothingIsLost(
             At<Adder> thread, Hosts<Adder> threads, Memory memory, Bounds bounds)
             implements Invariant {
@@ -305,7 +303,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// Keys lie in their order, each once, unless a thread may be moving them.
+    /// While the lock is free, the keys are sorted and distinct.
     public record InOrder(Memory memory) implements Invariant {
         @Override
         public boolean holds() {
@@ -314,7 +312,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// When all is done, every key was new to somebody.
+    /// At termination, every key has been reported as new by some thread.
     public record Finished(Hosts<Adder> threads, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
@@ -334,7 +332,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// A thread looks while another makes way for a key.
+    /// A thread probes while another shifts keys.
     public record LooksWhileMakingWay(At<Adder> one, At<Adder> other) implements Reachable {
         @Override
         public boolean holds() {
@@ -343,7 +341,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
     }
 
-    /// A thread looks for a key that another has taken out, for the table grows.
+    /// A thread looks up a key that a resize has temporarily removed.
     public record LooksWhileGrowing(At<Adder> one, At<Adder> other) implements Reachable {
         @Override
         public boolean holds() {

@@ -1,4 +1,4 @@
-/// The set of fingerprints that a search with several workers fills, as a protocol of its own.
+/// A model of the checker's own concurrent fingerprint set.
 @NullMarked
 package dev.ironwright.samples.openaddressing;
 

@@ -10,16 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// What agreement is: one value is chosen, of those that somebody wants, and what is learned is that
-/// value. Lamport's Consensus, with learners.
+/// The specification of consensus: one proposed value is chosen, and only that value is
+/// learned.
+///
+/// This is Lamport's Consensus specification, extended with learners.
 public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> {
 
-    /// How many values there are to choose from, and how many want to know.
+    /// The numbers of proposers, each with its own value, and of learners.
     public record Bounds(
             @Default("2") @Range(min = 1, max = 4) int proposers,
             @Default("1") @Range(min = 1, max = 9) int learners) {
 
-        /// What is wanted.
+        /// The proposed values.
         public List<Value> values() {
             return List.of(Value.values()).subList(0, proposers);
         }
@@ -30,7 +32,7 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         }
     }
 
-    /// What is chosen, and what each learner knows of it.
+    /// The chosen value, and the value that each learner has learned.
     public record Consensus(Set<Value> chosen, List<Optional<Value>> learned) {
 
         public Consensus {
@@ -66,7 +68,7 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         }
     }
 
-    /// It is over when all have learned what is chosen.
+    /// Consensus terminates when every learner has learned the chosen value.
     public record AllKnow(Consensus all) implements Final {
         @Override
         public boolean holds() {

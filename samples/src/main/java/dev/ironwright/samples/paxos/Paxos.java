@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Proposers, acceptors and learners agree on one value, whoever stops and whatever gets lost.
+/// Single-decree Paxos: consensus on one value despite stopped hosts and lost messages.
 ///
-/// Lamport's "Paxos Made Simple". A proposer starts a numbered ballot and asks the acceptors to
-/// prepare. An acceptor promises to take part in no older ballot and tells its last vote. When a
-/// majority has promised, the proposer asks them to accept a value: the one of the newest vote that
-/// it was told of, or, when there was none, its own. A value that a majority votes for in one
-/// ballot is chosen, and a learner that hears of such a majority has learned it.
+/// Based on Lamport's "Paxos Made Simple". A proposer starts a numbered ballot. Each acceptor
+/// promises to reject lower ballots and reports its last vote. After a majority has promised,
+/// the proposer proposes the value of the latest reported vote, or its own value if there is
+/// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
+/// by receiving those votes.
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param lastBallot ballots have numbers from 1, which the proposers own in turn
     public record Bounds(
@@ -37,7 +37,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// What they agree on.
+    /// The values that can be proposed.
     public enum Value {
         RED,
         GREEN,
@@ -45,15 +45,15 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         YELLOW
     }
 
-    /// What an acceptor voted for, and in which ballot.
+    /// An acceptor's vote for a value in a ballot.
     public record Vote(int ballot, Value value) {}
 
-    /// Leads ballots, one after the other.
+    /// The state of a proposer.
     ///
-    /// @param wants the value that it proposes when it is free to
-    /// @param ballot its ballot, 0 before the first
-    /// @param promised the acceptors whose promise for this ballot it has heard
-    /// @param newest the newest vote that it was told of in these promises
+    /// @param wants the value that it proposes if no vote is reported
+    /// @param ballot the current ballot, or 0 before the first
+    /// @param promised the acceptors that have promised this ballot
+    /// @param newest the latest vote reported in their promises
     /// @param proposed whether it has proposed a value in this ballot
     public record Proposer(
             Value wants,
@@ -83,17 +83,17 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Votes, and remembers what it must.
+    /// The state of an acceptor.
     ///
-    /// @param promised it takes part in no ballot before this one
-    /// @param vote its newest vote
+    /// @param promised the highest ballot that it has promised
+    /// @param vote its latest vote
     public record Acceptor(int promised, Optional<Vote> vote) {}
 
-    /// Finds out what is chosen.
+    /// The state of a learner.
     ///
-    /// @param ballot the newest ballot of which it has heard a vote
-    /// @param voters the acceptors whose vote in that ballot it has heard
-    /// @param learned the value that it knows to be chosen
+    /// @param ballot the highest ballot for which it has received a vote
+    /// @param voters the acceptors whose votes in that ballot it has received
+    /// @param learned the value known to be chosen
     public record Learner(int ballot, Set<HostId> voters, Optional<Value> learned) {
 
         Learner hearing(int next, Set<HostId> by) {
@@ -101,25 +101,25 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface PaxosMessage extends Message {}
 
-    /// Phase 1a: "Promise to take part in no ballot before this one."
+    /// Phase 1a: requests a promise to reject lower ballots.
     public record Prepare(int ballot) implements PaxosMessage {}
 
-    /// Phase 1b: "I promise, and this was my last vote."
+    /// Phase 1b: a promise, with the acceptor's last vote.
     public record Promise(int ballot, Optional<Vote> vote) implements PaxosMessage {}
 
-    /// Phase 2a: "Vote for this value."
+    /// Phase 2a: proposes a value.
     public record Accept(int ballot, Value value) implements PaxosMessage {}
 
-    /// Phase 2b: "I have voted for this value."
+    /// Phase 2b: a vote for a value.
     public record Accepted(int ballot, Value value) implements PaxosMessage {}
 
     /// A vote and who cast it.
     public record Cast(HostId acceptor, Vote vote) {}
 
-    /// Every vote that was ever cast: what is chosen is a fact about the past, whoever knows it.
+    /// A ghost variable with every vote ever cast, from which claims derive the chosen values.
     public record Votes(int majority, Set<Cast> cast) implements Ghost<Votes> {
 
         @Override
@@ -188,7 +188,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         return at.hosts(Acceptor.class).size() / 2 + 1;
     }
 
-    /// Phase 1a: a proposer starts its next ballot, whatever became of the last.
+    /// Phase 1a: a proposer starts its next ballot, abandoning the previous one.
     public record StartBallot(Bounds bounds) implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
@@ -198,7 +198,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Phase 1b: an acceptor promises, unless it has promised as much or more.
+    /// Phase 1b: an acceptor promises a ballot that is higher than its last promise.
     public record GivePromise() implements Receive<Acceptor, Prepare> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Prepare> in, Local at) {
@@ -209,7 +209,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A proposer hears a promise.
+    /// A proposer receives a promise.
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
@@ -232,7 +232,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Phase 2b: an acceptor votes, unless it has promised not to.
+    /// Phase 2b: an acceptor votes, unless it has promised a higher ballot.
     public record CastVote() implements Receive<Acceptor, Accept> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Accept> in, Local at) {
@@ -244,7 +244,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A learner hears a vote, and learns the value when this makes a majority.
+    /// A learner receives a vote, and learns the value if the vote completes a majority.
     public record HearVote() implements Receive<Learner, Accepted> {
         @Override
         public Outcome<Learner> step(Learner self, Packet<Accepted> in, Local at) {
@@ -259,7 +259,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// At most one value is chosen, in whatever ballots.
+    /// At most one value is chosen, across all ballots.
     public record Agreement(Votes votes) implements Invariant {
         @Override
         public boolean holds() {
@@ -267,7 +267,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Whatever is proposed is what some proposer wants.
+    /// Every proposed value is the input of some proposer.
     public record Validity(Packet<Accept> proposal) implements Witnessed<At<Proposer>> {
         @Override
         public Optional<At<Proposer>> witness(Iterable<At<Proposer>> proposers) {
@@ -277,7 +277,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Whatever is learned is chosen.
+    /// Only chosen values are learned.
     public record LearnedIsChosen(At<Learner> learner, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
@@ -285,7 +285,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// Seen from outside, a value is chosen and then learned.
+    /// Paxos refines the consensus specification: a value is chosen and then learned.
     public record RefinesConsensus(Votes votes, Hosts<Learner> learners, Bounds bounds)
             implements Refinement<ConsensusSpec.Consensus> {
         @Override
@@ -301,7 +301,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A learner that has learned knows a majority that voted.
+    /// A learner learns a value only after receiving votes from a majority.
     public record LearnedFromMajority(At<Learner> learner, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
@@ -327,7 +327,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A promise tells the newest vote of its sender in any older ballot, then and ever after.
+    /// A promise always reports its sender's latest vote in any lower ballot.
     public record PromiseIsTruthful(Packet<Promise> promise, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
@@ -344,7 +344,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A proposer, if there are two and ballots for both, proposes what another one wanted.
+    /// A proposer adopts another proposer's value, if the bounds allow two to run.
     public record AdoptsAVote(At<Proposer> proposer, Packet<Accept> proposal, Bounds bounds)
             implements Reachable {
         @Override
@@ -364,7 +364,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// A proposer proposes again in its next ballot, after somebody voted in its last one.
+    /// A proposer retries in its next ballot after its previous ballot received a vote.
     @When("oneMayTryAgain")
     public record TriesAgain(Packet<Accept> proposal, Votes votes, Bounds bounds)
             implements Reachable {
@@ -375,7 +375,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
     }
 
-    /// No proposer has a ballot left: the rest is up to the network.
+    /// The model may terminate once the proposers have used all their ballots.
     public record BallotsUsed(At<Proposer> proposer, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -11,10 +11,10 @@ import dev.ironwright.samples.paxos.Paxos.Promise;
 import dev.ironwright.samples.paxos.Paxos.Proposer;
 import dev.ironwright.samples.paxos.Paxos.Vote;
 
-/// How a state looks: what stands out has been proposed, voted for or learned.
+/// Visualizes Paxos states, highlighting values that are proposed, voted for or learned.
 interface PaxosPictures {
 
-    /// A proposer in the colour of the value that it wants; it stands out when it has proposed.
+    /// Draws a proposer in the colour of its input value, highlighted once it has proposed.
     record ProposerPicture(At<Proposer> proposer) implements Picture {
         @Override
         public Shape shape() {
@@ -26,7 +26,7 @@ interface PaxosPictures {
         }
     }
 
-    /// What an acceptor remembers: its promise, and its vote in the colour of the value.
+    /// Draws an acceptor's promise, and its vote in the colour of the value.
     record AcceptorPicture(At<Acceptor> acceptor) implements Picture {
         @Override
         public Shape shape() {
@@ -42,7 +42,7 @@ interface PaxosPictures {
         }
     }
 
-    /// What a learner has found out.
+    /// Draws a learner and the value that it has learned, if any.
     record LearnerPicture(At<Learner> learner) implements Picture {
         @Override
         public Shape shape() {
@@ -53,7 +53,7 @@ interface PaxosPictures {
         }
     }
 
-    /// A message, in the colour of its value.
+    /// Draws a message in the colour of its value.
     record MessagePicture(Packet<PaxosMessage> packet) implements Picture {
         @Override
         public Shape shape() {

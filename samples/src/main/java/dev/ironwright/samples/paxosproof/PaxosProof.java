@@ -9,13 +9,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Single-decree Paxos, small enough for induction, with the invariants that prove it.
+/// A small model of single-decree Paxos with an inductive invariant.
 ///
-/// Each ballot has a proposer of its own. The claims are IronFleet's lemmas about messages and votes,
-/// for one slot: together they are inductive, and they imply that at most one value is chosen.
+/// Each ballot has its own proposer. The claims are IronFleet's lemmas about messages and
+/// votes, restricted to one slot. Their conjunction is inductive and implies that at most one
+/// value is chosen.
 public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvariants {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
     /// @param acceptors of which two are a majority
     /// @param lastBallot ballots have numbers from 1, each with its own proposer
@@ -33,26 +34,26 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             return numbers().toList();
         }
 
-        /// What an acceptor may have promised: a ballot, or 0.
+        /// The possible values of an acceptor's promise: a ballot, or 0.
         public List<Integer> promises() {
             return Stream.concat(Stream.of(0), numbers()).toList();
         }
     }
 
-    /// What they agree on.
+    /// The values that can be proposed.
     public enum Value {
         RED,
         GREEN
     }
 
-    /// What an acceptor voted for, and in which ballot.
+    /// An acceptor's vote for a value in a ballot.
     public record Vote(int ballot, Value value) {}
 
-    /// Leads one ballot: the first proposer ballot 1, and so on.
+    /// The proposer of one ballot. Proposer `i` owns ballot `i + 1`.
     ///
-    /// @param promised the acceptors whose promise it has heard
-    /// @param newest the newest vote that it was told of in these promises
-    /// @param proposed what it has proposed
+    /// @param promised the acceptors that have promised
+    /// @param newest the latest vote reported in their promises
+    /// @param proposed the value that it proposed, if any
     public record Proposer(
             @In("acceptors") Set<HostId> promised,
             Optional<Vote> newest,
@@ -69,22 +70,22 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// Votes, and remembers what it must.
+    /// The state of an acceptor.
     ///
-    /// @param promised it takes part in no ballot before this one
-    /// @param vote its newest vote
+    /// @param promised the highest ballot that it has promised
+    /// @param vote its latest vote
     public record Acceptor(@In("promises") int promised, Optional<Vote> vote) {}
 
-    /// Phase 1a: "Promise to take part in no ballot before this one."
+    /// Phase 1a: requests a promise to reject lower ballots.
     public record Prepare(int ballot) implements Message {}
 
-    /// Phase 1b: "I promise, and this was my last vote."
+    /// Phase 1b: a promise, with the acceptor's last vote.
     public record Promise(int ballot, Optional<Vote> vote) implements Message {}
 
-    /// Phase 2a: "Vote for this value."
+    /// Phase 2a: proposes a value.
     public record Accept(int ballot, Value value) implements Message {}
 
-    /// Phase 2b: "I have voted for this value."
+    /// Phase 2b: a vote for a value.
     public record Accepted(int ballot, Value value) implements Message {}
 
     @Override
@@ -114,7 +115,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// Phase 1b: an acceptor promises, unless it has promised as much or more.
+    /// Phase 1b: an acceptor promises a ballot that is higher than its last promise.
     public record GivePromise() implements Receive<Acceptor, Prepare> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Prepare> in, Local at) {
@@ -125,7 +126,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// A proposer hears a promise.
+    /// A proposer receives a promise.
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
@@ -136,8 +137,8 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// Phase 2a: a majority has promised, and the proposer proposes the value of the newest vote that it
-    /// was told of, or any value when there was none.
+    /// Phase 2a: after a majority has promised, the proposer proposes the value of the latest
+    /// reported vote, or any value if there is none.
     public record Propose(Value value) implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
@@ -151,7 +152,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// Phase 2b: an acceptor votes, unless it has promised not to.
+    /// Phase 2b: an acceptor votes, unless it has promised a higher ballot.
     public record CastVote() implements Receive<Acceptor, Accept> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Accept> in, Local at) {
@@ -172,7 +173,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
     }
 
-    /// It may be over at any time.
+    /// Disables deadlock detection: the protocol may stop in any state.
     public record MayEnd() implements Final {
         @Override
         public boolean holds() {

@@ -12,8 +12,8 @@ import dev.ironwright.samples.paxosproof.PaxosProof.Vote;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/// The lemmas of the proof, after IronFleet's. That something was proposed is said of the proposer of
-/// the ballot, which remembers it.
+/// The conjuncts of the inductive invariant of Paxos, adapted from IronFleet's lemmas. A value
+/// counts as proposed if the state of the ballot's proposer records it.
 interface ProofInvariants {
 
     /// True when these two are a majority's votes for one value in one ballot.
@@ -38,7 +38,7 @@ interface ProofInvariants {
                 || proposer.state().proposed().equals(Optional.of(vote.get().value()));
     }
 
-    /// A proposer prepares its own ballot alone.
+    /// A proposer sends Prepare only for its own ballot.
     record PrepareIsOwn(Packet<Prepare> prepare) implements Invariant {
         @Override
         public boolean holds() {
@@ -46,7 +46,8 @@ interface ProofInvariants {
         }
     }
 
-    /// Who has sent a promise keeps to it: `lemma_1bMessageImplicationsForAcceptorState`.
+    /// An acceptor's state reflects every promise that it sent:
+    /// `lemma_1bMessageImplicationsForAcceptorState`.
     record PromiseIsKept(Packet<Promise> promise, At<Acceptor> acceptor) implements Invariant {
         @Override
         public boolean holds() {
@@ -55,7 +56,7 @@ interface ProofInvariants {
         }
     }
 
-    /// A vote is in no ballot newer than what was promised: `lemma_CurrentVoteDoesNotExceedMaxBal`.
+    /// An acceptor's vote does not exceed its promise: `lemma_CurrentVoteDoesNotExceedMaxBal`.
     record VoteWithinPromise(At<Acceptor> acceptor) implements Invariant {
         @Override
         public boolean holds() {
@@ -64,7 +65,7 @@ interface ProofInvariants {
         }
     }
 
-    /// A promise tells of an older ballot: `lemma_Vote1bMessageIsFromEarlierBallot`.
+    /// A promise reports a vote from a lower ballot: `lemma_Vote1bMessageIsFromEarlierBallot`.
     record PromiseTellsOlder(Packet<Promise> promise) implements Invariant {
         @Override
         public boolean holds() {
@@ -73,7 +74,7 @@ interface ProofInvariants {
         }
     }
 
-    /// What a promise tells was proposed: `lemma_1bMessageWithOpnImplies2aSent`.
+    /// The vote in a promise was proposed: `lemma_1bMessageWithOpnImplies2aSent`.
     record PromiseTellsProposed(Packet<Promise> promise, At<Proposer> proposer)
             implements Invariant {
         @Override
@@ -82,8 +83,8 @@ interface ProofInvariants {
         }
     }
 
-    /// A promise tells its sender's newest vote: `lemma_1bMessageWithOpnImplicationsFor2b` and
-    /// `lemma_1bMessageWithoutOpnImplicationsFor2b`.
+    /// A promise reports its sender's latest vote: `lemma_1bMessageWithOpnImplicationsFor2b`
+    /// and `lemma_1bMessageWithoutOpnImplicationsFor2b`.
     record PromiseIsTruthful(Packet<Promise> promise, Packet<Accepted> accepted)
             implements Invariant {
         @Override
@@ -103,7 +104,7 @@ interface ProofInvariants {
         }
     }
 
-    /// What was voted for was asked for: `lemma_2bMessageHasCorresponding2aMessage`.
+    /// Every vote has a matching proposal: `lemma_2bMessageHasCorresponding2aMessage`.
     record AcceptedWasAsked(Packet<Accepted> accepted) implements Witnessed<Packet<Accept>> {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> accepts) {
@@ -114,7 +115,8 @@ interface ProofInvariants {
         }
     }
 
-    /// Who has sent a vote remembers it, or a newer one: `lemma_2bMessageImplicationsForAcceptorState`.
+    /// An acceptor stores each vote that it sent, or a later one:
+    /// `lemma_2bMessageImplicationsForAcceptorState`.
     record VoteIsRemembered(Packet<Accepted> accepted, At<Acceptor> acceptor) implements Invariant {
         @Override
         public boolean holds() {
@@ -123,7 +125,7 @@ interface ProofInvariants {
         }
     }
 
-    /// What an acceptor remembers was proposed: `lemma_VoteWithOpnImplies2aSent`.
+    /// An acceptor's stored vote was proposed: `lemma_VoteWithOpnImplies2aSent`.
     record VoteWasProposed(At<Acceptor> acceptor, At<Proposer> proposer) implements Invariant {
         @Override
         public boolean holds() {
@@ -131,7 +133,7 @@ interface ProofInvariants {
         }
     }
 
-    /// What a proposer was told of is older than its ballot, and was proposed:
+    /// A vote reported to a proposer was proposed in a lower ballot:
     /// `lemma_PacketInReceived1bWasSent`.
     record NewestWasProposed(At<Proposer> hearer, At<Proposer> proposer) implements Invariant {
         @Override
@@ -143,7 +145,8 @@ interface ProofInvariants {
         }
     }
 
-    /// Who was heard to promise keeps to it: `lemma_Received1bPacketsAreFromMaxBallotISent1a`.
+    /// An acceptor counted by a proposer has promised at least its ballot:
+    /// `lemma_Received1bPacketsAreFromMaxBallotISent1a`.
     record HeardIsKept(At<Proposer> proposer, At<Acceptor> acceptor) implements Invariant {
         @Override
         public boolean holds() {
@@ -152,7 +155,7 @@ interface ProofInvariants {
         }
     }
 
-    /// A proposer knows of every older vote of those whom it has heard, or of a newer one.
+    /// A proposer's latest known vote covers all earlier votes of the acceptors that promised.
     record HeardIsTruthful(At<Proposer> proposer, Packet<Accepted> accepted) implements Invariant {
         @Override
         public boolean holds() {
@@ -174,7 +177,7 @@ interface ProofInvariants {
         }
     }
 
-    /// What is chosen is what any later ballot proposes:
+    /// Every later ballot proposes the chosen value:
     /// `lemma_ChosenQuorumAnd2aFromLaterBallotMatchValues`.
     record ChosenIsProposed(Packet<Accepted> one, Packet<Accepted> other, At<Proposer> later)
             implements Invariant {

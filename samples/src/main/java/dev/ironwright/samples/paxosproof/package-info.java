@@ -1,4 +1,4 @@
-/// Single-decree Paxos with the invariants that prove it.
+/// Single-decree Paxos with an inductive invariant.
 @NullMarked
 package dev.ironwright.samples.paxosproof;
 

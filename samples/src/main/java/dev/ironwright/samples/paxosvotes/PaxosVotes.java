@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Acceptors vote in numbered ballots so that at most one value is ever chosen.
+/// Single-decree Paxos as specified in Lamport's Paxos.tla.
 ///
-/// This is Lamport's specification Paxos.tla. One leader stands for the leaders of all ballots: it
-/// keeps nothing but the ballots that it has proposed a value in, and looks at all the answers that
-/// were ever sent to it. In `paxos` each host keeps what it hears, as an implementation does.
+/// One host represents the leaders of all ballots. It stores only the ballots in which it has
+/// proposed, and reads all responses ever sent to it. In contrast, hosts in the `paxos` sample
+/// store the messages that they receive, as an implementation would.
 public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     public record Bounds(
             @Default("3") @Range(min = 1, max = 9) int acceptors,
             @Default("2") @Range(min = 1, max = 9) int values,
@@ -28,7 +28,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
             return IntStream.rangeClosed(0, maxBallot).boxed().toList();
         }
 
-        /// What can be proposed.
+        /// The values that can be proposed.
         public List<Value> proposals() {
             return IntStream.rangeClosed(1, values).mapToObj(Value::new).toList();
         }
@@ -38,7 +38,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
     }
 
-    /// Something to agree on.
+    /// A value that can be proposed.
     public record Value(int number) {
         @Override
         public String toString() {
@@ -46,11 +46,11 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
     }
 
-    /// Votes.
+    /// The state of an acceptor.
     ///
-    /// @param maxBal the greatest ballot that it has taken part in, -1 when there was none
-    /// @param maxVBal the greatest ballot that it has voted in, -1 when there was none
-    /// @param maxVal what it voted for in that ballot
+    /// @param maxBal the highest ballot that it has joined, or -1
+    /// @param maxVBal the highest ballot in which it has voted, or -1
+    /// @param maxVal the value of that vote
     public record Acceptor(int maxBal, int maxVBal, Optional<Value> maxVal) {}
 
     /// Proposes at most one value in each ballot.
@@ -65,19 +65,19 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
     }
 
-    /// What they tell each other, by the names of Lamport's specification.
+    /// The Paxos messages, named as in Lamport's specification.
     public sealed interface Vote extends Message {}
 
-    /// "Take part in this ballot, and in none before it."
+    /// Phase 1a: requests a promise to reject lower ballots.
     public record OneA(int ballot) implements Vote {}
 
-    /// "I take part; this is my last vote before that ballot."
+    /// Phase 1b: a promise, with the acceptor's last vote.
     public record OneB(int ballot, int maxVBal, Optional<Value> maxVal) implements Vote {}
 
-    /// "Vote for this value."
+    /// Phase 2a: proposes a value.
     public record TwoA(int ballot, Value value) implements Vote {}
 
-    /// "I vote for this value."
+    /// Phase 2b: a vote for a value.
     public record TwoB(int ballot, Value value) implements Vote {}
 
     @Override

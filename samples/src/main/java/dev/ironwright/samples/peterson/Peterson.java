@@ -5,19 +5,19 @@ import dev.ironwright.protocols.*;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Two processes that share variables keep each other out of a critical section.
+/// Peterson's mutual exclusion algorithm for two processes with shared memory.
 ///
-/// Peterson's algorithm. Who wants to enter raises a flag and then lets the other go first; it
-/// enters when the other has no flag up, or has in turn let it go first. Each action is one read
-/// or write of the shared memory.
+/// A process raises its flag and gives the turn to the other. It enters the critical section
+/// when the other's flag is down or the turn is its own. Each action is one access to shared
+/// memory.
 public final class Peterson implements Protocol<Peterson.Bounds> {
 
-    /// There are always two processes.
+    /// The options of the model, which always has two processes.
     ///
-    /// @param fair true when a process that wants to enter does not stand still for ever
+    /// @param fair whether a process that is trying to enter keeps taking steps
     public record Bounds(@Default("false") boolean fair) {}
 
-    /// Where a process is in its program.
+    /// A process's program counter.
     public enum Place {
         RESTING,
         RAISING_FLAG,
@@ -34,10 +34,10 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     /// One of the two processes.
     public record Contender(Place place) {}
 
-    /// What both can read and write.
+    /// The shared variables.
     ///
-    /// @param flags which of them wants to enter
-    /// @param turn which of them may enter when both want to
+    /// @param flags whether each process wants to enter
+    /// @param turn the process with priority when both want to enter
     public record Memory(List<Boolean> flags, int turn) {
 
         public Memory {
@@ -67,7 +67,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
                 : two;
     }
 
-    /// A process comes to want to enter.
+    /// A process starts trying to enter the critical section.
     public record Awake() implements HostAction<Contender> {
         @Override
         public Outcome<Contender> step(Contender self, Local at) {
@@ -76,7 +76,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// It says so.
+    /// A process raises its flag.
     public record RaiseFlag() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
@@ -86,7 +86,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// It lets the other go first.
+    /// A process gives the turn to the other.
     public record LetTheOtherGo() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
@@ -96,7 +96,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// It enters as soon as it may.
+    /// A process enters if the other's flag is down or the turn is its own.
     public record Enter() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
@@ -108,7 +108,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// It has done what nobody else may do at the same time.
+    /// A process leaves the critical section.
     public record Leave() implements HostAction<Contender> {
         @Override
         public Outcome<Contender> step(Contender self, Local at) {
@@ -117,7 +117,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// It does not want to be in there any more.
+    /// A process lowers its flag.
     public record LowerFlag() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
@@ -126,7 +126,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// The two are never inside at the same time.
+    /// At most one process is in the critical section.
     public record MutualExclusion(At<Contender> one, At<Contender> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -135,7 +135,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// The flag is up from when it is raised to when it is lowered.
+    /// Each process's flag is consistent with its program counter.
     public record FlagsAreHonest(At<Contender> process, Memory memory) implements Invariant {
         @Override
         public boolean holds() {
@@ -147,7 +147,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// Who is inside has the turn, or the other has not yet let it go first.
+    /// A process in the critical section has the turn, unless the other has not yielded it yet.
     public record InsideByRight(At<Contender> inside, At<Contender> other, Memory memory)
             implements Invariant {
         @Override
@@ -159,7 +159,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// Whoever wants to enter does.
+    /// A process that tries to enter the critical section eventually does.
     @When("fair")
     public record NobodyStarves(At<Contender> process) implements LeadsTo {
         @Override
@@ -173,7 +173,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         }
     }
 
-    /// Somebody gets in.
+    /// A process can enter the critical section.
     public record SomebodyEnters(At<Contender> process) implements Reachable {
         @Override
         public boolean holds() {

@@ -6,17 +6,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Philosophers sit at a round table, one fork between every two; to eat, one needs two forks.
+/// Dijkstra's dining philosophers, who deadlock if each holds one fork.
 ///
-/// Each takes the fork on the left, then the one on the right, and lays down both after the meal.
-/// When everybody holds one fork, everybody waits for ever: that is Dijkstra's deadlock. If the
-/// last philosopher takes the right fork first, it cannot happen.
+/// Each philosopher takes the left fork, then the right fork, eats, and releases both. The
+/// deadlock disappears if the last philosopher takes the right fork first.
 public final class Philosophers implements Protocol<Philosophers.Bounds> {
 
-    /// Who sits at the table.
+    /// The bounds of the search.
     ///
-    /// @param rightHanded true when the last philosopher takes the right fork first
-    /// @param fair what is taken for granted about taking forks that lie there
+    /// @param rightHanded whether the last philosopher takes the right fork first
+    /// @param fair the fairness assumption for taking forks
     public record Bounds(
             @Default("5") @Range(min = 2, max = 50) int philosophers,
             @Default("false") boolean rightHanded,
@@ -45,17 +44,17 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
         }
     }
 
-    /// How fair it is at the table.
+    /// The fairness assumption for taking forks.
     public enum Fair {
         /// A philosopher may sit still for ever.
         NONE,
         /// A philosopher takes a fork that stays on the table.
         WEAK,
-        /// A philosopher takes a fork that is on the table again and again.
+        /// A philosopher eventually takes a fork that is free infinitely often.
         STRONG
     }
 
-    /// Thinks without forks, waits with one, eats with two.
+    /// A philosopher, who is thinking (no forks), waiting (one) or eating (two).
     public record Philosopher(int forks) {}
 
     /// The forks, fork `i` lying to the left of philosopher `i`.
@@ -138,7 +137,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
         }
     }
 
-    /// Everybody eats again and again.
+    /// Every philosopher eats infinitely often.
     @When("isFair")
     public record EverybodyEats(At<Philosopher> philosopher) implements AlwaysEventually {
         @Override
@@ -147,7 +146,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
         }
     }
 
-    /// Somebody gets to eat.
+    /// A philosopher can eat.
     public record SomebodyEats(At<Philosopher> philosopher) implements Reachable {
         @Override
         public boolean holds() {

@@ -5,10 +5,10 @@ import dev.ironwright.samples.raft.RaftMessage.RequestVote;
 import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 import dev.ironwright.samples.raft.Server.Part;
 
-/// How a term gets its leader, or none.
+/// The leader election actions of Raft.
 interface Elections {
 
-    /// A server has heard of no leader for too long, and stands for the next term.
+    /// A server times out and becomes a candidate for the next term.
     record StartElection(Raft.Bounds bounds) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
@@ -22,7 +22,8 @@ interface Elections {
         }
     }
 
-    /// A server votes, unless it has voted in this term or knows more than the candidate.
+    /// A server grants its vote, unless it has voted in this term or its log is more up to
+    /// date.
     record GrantVote() implements Receive<Server, RequestVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestVote> in, Local at) {
@@ -42,7 +43,7 @@ interface Elections {
         }
     }
 
-    /// A majority has voted for the candidate.
+    /// A candidate with votes from a majority becomes the leader.
     record BecomeLeader() implements ReadInbox<Server, VoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Inbox<VoteGranted> in, Local at) {

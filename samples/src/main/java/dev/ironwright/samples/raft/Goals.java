@@ -5,7 +5,7 @@ import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 import dev.ironwright.samples.raft.RaftMessage.RequestVote;
 import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 
-/// What can happen, and should.
+/// Reachability goals, which show that the model exercises the protocol's main cases.
 interface Goals {
 
     /// A server that has voted for a leader knows an entry of that leader to be committed.
@@ -39,7 +39,7 @@ interface Goals {
         }
     }
 
-    /// A leader commits an entry of an older term, with one of its own behind it.
+    /// A leader commits an entry from an older term by committing a later entry of its own.
     @When("commitsOldEntries")
     record OldEntryIsCommitted(At<Server> leader) implements Reachable {
         @Override
@@ -49,8 +49,8 @@ interface Goals {
         }
     }
 
-    /// A leader has restarted and does not know any more what it had committed. It is asked for a
-    /// vote in the term that it led, and stands by the one that it gave to itself.
+    /// A restarted leader, having lost its commit index, receives a vote request for the term
+    /// that it led and keeps its vote for itself.
     @When("contests")
     record RestartedServerIsAsked(
             At<Server> server, Packet<AppendEntries> said, Packet<RequestVote> asked)

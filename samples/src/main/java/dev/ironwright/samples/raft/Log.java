@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A server's log: entries at places from 1.
+/// The log of a Raft server, indexed from 1.
 public record Log(List<Entry> entries) {
 
-    /// What clients ask for; each server has a client with one wish.
+    /// A client command. Each server has one client, which always submits the same command.
     public enum Command {
         RED,
         GREEN,
@@ -17,7 +17,7 @@ public record Log(List<Entry> entries) {
         YELLOW,
         WHITE;
 
-        /// What the client of this server asks for.
+        /// Returns the command that this server's client submits.
         static Command of(HostId server) {
             return values()[server.index()];
         }
@@ -36,7 +36,7 @@ public record Log(List<Entry> entries) {
         return entries.size();
     }
 
-    /// The term of the entry at this place, 0 before the first.
+    /// Returns the term of the entry at an index, or 0 for index 0.
     int termAt(int index) {
         return index == 0 ? 0 : entries.get(index - 1).term();
     }
@@ -45,17 +45,17 @@ public record Log(List<Entry> entries) {
         return termAt(size());
     }
 
-    /// True when an entry of this term is at this place, or the place is before the first.
+    /// Returns true if the log has this term at the index.
     boolean has(int index, int term) {
         return index <= size() && termAt(index) == term;
     }
 
-    /// True when this entry is at this place.
+    /// Returns true if the log has this entry at the index.
     boolean has(int index, Entry entry) {
         return index <= size() && entries.get(index - 1).equals(entry);
     }
 
-    /// The entry after this place.
+    /// Returns the entry after an index.
     Optional<Entry> after(int index) {
         return entries.stream().skip(index).findFirst();
     }
@@ -64,12 +64,12 @@ public record Log(List<Entry> entries) {
         return new Log(Stream.concat(entries.stream(), Stream.of(entry)).toList());
     }
 
-    /// The log up to this place.
+    /// Returns the prefix that ends at an index.
     Log upTo(int index) {
         return new Log(entries.subList(0, index));
     }
 
-    /// True when this log begins with that one's entries up to this place.
+    /// Returns true if both logs have the same prefix up to an index.
     boolean beginsLike(Log other, int index) {
         return index <= size() && upTo(index).equals(other.upTo(index));
     }

@@ -5,31 +5,31 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Servers elect a leader for each term, and the leaders' log is everybody's log.
+/// The Raft consensus algorithm: leader election, log replication and restarts.
 ///
-/// Ongaro and Ousterhout's "In Search of an Understandable Consensus Algorithm", figure 2. A server
-/// that hears of no leader stands for the next term. Each votes once in a term, and for nobody who
-/// knows less than itself; a majority elects. The leader appends what clients ask for and has the
-/// others copy its log, entry by entry. An entry of its own term that a majority has is committed,
-/// with all before it. What a server must not lose when it restarts is term, vote and log.
+/// Based on figure 2 of Ongaro and Ousterhout's "In Search of an Understandable Consensus
+/// Algorithm". A server votes once per term, and only for a candidate whose log is at least as
+/// up to date as its own. The elected leader appends commands and replicates them one at a
+/// time. An entry of its own term is committed, with all earlier entries, once a majority
+/// stores it. The term, vote and log survive a restart.
 ///
-/// Packets may be lost, repeated and overtaken, which the network gives for nothing: it keeps
-/// every packet, and a lost one is one that nobody ever receives. So a leader says at once, to all,
-/// what it could say at any time, and counts votes and copies in its inbox.
+/// The network retains every packet, which models loss, duplication and reordering. A leader
+/// therefore sends all possible AppendEntries messages at once, and counts votes and
+/// acknowledgements directly in its inbox.
 public final class Raft
         implements Protocol<Raft.Bounds>, Elections, Replication, Safety, Goals, RaftPictures {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param entries how long a log gets
-    /// @param candidates who stands in terms 1, 2, …; in a term beyond the list anybody may
+    /// @param entries the maximum log length
+    /// @param candidates the candidate for terms 1, 2, …; any server may run in later terms
     public record Bounds(
             @Default("3") @Range(min = 1, max = 5) int servers,
             @Default("2") @Range(min = 0, max = 9) int terms,
             @Default("2") @Range(min = 0, max = 9) int entries,
             @Default("") List<Integer> candidates) {
 
-        /// The places in a log, from 1.
+        /// The log indexes, from 1.
         public List<Integer> indexes() {
             return IntStream.rangeClosed(1, entries).boxed().toList();
         }
@@ -92,7 +92,7 @@ public final class Raft
         }
     }
 
-    /// No server has a term left: the rest is up to the network.
+    /// The model may terminate once all servers are in the last term.
     public record TermsUsed(At<Server> server, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -5,31 +5,31 @@ import dev.ironwright.samples.raft.Log.Entry;
 
 import java.util.Optional;
 
-/// What servers tell each other; refusals are not sent, since nobody waits for them.
+/// The messages of Raft. Rejections are omitted, because no action in this model needs them.
 public sealed interface RaftMessage extends Message {
 
-    /// "Vote for me; my log ends at this place, with an entry of this term."
+    /// Requests a vote, giving the index and term of the candidate's last log entry.
     record RequestVote(int term, int lastIndex, int lastTerm) implements RaftMessage {}
 
-    /// "I vote for you."
+    /// Grants a vote for a term.
     record VoteGranted(int term) implements RaftMessage {}
 
-    /// "I lead; after the entry of this term at this place, have this one."
+    /// Replicates one log entry, or serves as a heartbeat.
     ///
-    /// @param previous a place in the leader's log, or 0
-    /// @param previousTerm the term of the entry there, or 0
-    /// @param entry the next entry, if the leader has one: if not, this is a heartbeat
-    /// @param commitIndex up to this place the leader knows its log to be committed
+    /// @param previous the index of the preceding entry, or 0
+    /// @param previousTerm the term of the preceding entry, or 0
+    /// @param entry the entry to append; empty for a heartbeat
+    /// @param commitIndex the leader's commit index
     record AppendEntries(
             int term, int previous, int previousTerm, Optional<Entry> entry, int commitIndex)
             implements RaftMessage {
 
-        /// The place up to which a log that follows this is the leader's.
+        /// Returns the follower's match index after it accepts this message.
         int last() {
             return previous + (entry.isPresent() ? 1 : 0);
         }
     }
 
-    /// "My log is yours up to this place."
+    /// Acknowledges that the follower's log matches the leader's up to an index.
     record Appended(int term, int index) implements RaftMessage {}
 }

@@ -8,11 +8,10 @@ import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 
 import java.util.ArrayList;
 
-/// How a state looks: the servers' logs, one below the other.
+/// Visualizes a Raft state as one row of log entries per server.
 interface RaftPictures {
 
-    /// A server with its log: an entry has the colour of its term, and stands out when the server knows
-    /// that it is committed.
+    /// Draws a server's log. Entries are coloured by term and highlighted once committed.
     record ServerPicture(At<Server> server) implements Picture {
         @Override
         public Shape shape() {
@@ -30,7 +29,7 @@ interface RaftPictures {
         }
     }
 
-    /// What servers ask and tell each other.
+    /// Draws a message with a short label.
     record MessagePicture(Packet<RaftMessage> packet) implements Picture {
         @Override
         public Shape shape() {

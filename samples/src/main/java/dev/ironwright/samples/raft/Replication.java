@@ -6,10 +6,10 @@ import dev.ironwright.samples.raft.Log.Entry;
 import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 import dev.ironwright.samples.raft.RaftMessage.Appended;
 
-/// How the leader's log becomes everybody's, and when it counts.
+/// The log replication and commit actions of Raft.
 interface Replication {
 
-    /// A leader's move, after which it says to all what there is to say.
+    /// Returns a transition that broadcasts AppendEntries for every index of the leader's log.
     static Outcome<Server> announcing(Server leader, Local at) {
         var log = leader.log();
         Outcome.Move<Server> move = Outcome.to(leader);
@@ -22,7 +22,7 @@ interface Replication {
         return move;
     }
 
-    /// The leader appends what its client asks for.
+    /// The leader appends its client's command.
     record ClientRequest(Raft.Bounds bounds) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
@@ -33,7 +33,8 @@ interface Replication {
         }
     }
 
-    /// A server copies an entry if it has the one before it; another entry in its place goes.
+    /// A follower appends an entry if the preceding one matches, replacing any conflicting
+    /// entry.
     record CopyEntry() implements Receive<Server, AppendEntries> {
         @Override
         public Outcome<Server> step(Server self, Packet<AppendEntries> in, Local at) {

@@ -4,12 +4,12 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 
-/// What is true at all times: the paper's figure 3, and what an election rests on.
+/// The safety properties from figure 3 of the Raft paper, and supporting invariants.
 ///
-/// What was said in a term lies in the network for ever, so claims about the past need no history.
+/// The network retains every packet, so claims about earlier terms need no history variable.
 interface Safety {
 
-    /// At most one leader is elected in a term: whoever leads it is the only one to have spoken.
+    /// Each term has at most one leader: no other server sends AppendEntries in that term.
     record ElectionSafety(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
@@ -30,7 +30,7 @@ interface Safety {
         }
     }
 
-    /// Logs with an entry of the same term at the same place are the same up to there.
+    /// Two logs with the same term at an index are identical up to that index.
     record LogMatching(At<Server> one, At<Server> other, @In("indexes") int index)
             implements Invariant {
         @Override
@@ -42,7 +42,7 @@ interface Safety {
         }
     }
 
-    /// What was committed in a term is in the log of every leader of a newer term.
+    /// An entry committed in a term is in the log of every leader of a later term.
     record LeaderCompleteness(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
@@ -52,7 +52,7 @@ interface Safety {
         }
     }
 
-    /// Where a server knows its log to be committed it has the entry that was committed there.
+    /// Up to its commit index, a server's log matches the entries that leaders committed.
     record StateMachineSafety(At<Server> server, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
@@ -61,7 +61,7 @@ interface Safety {
         }
     }
 
-    /// Nobody votes for two candidates in one term.
+    /// No server votes for two candidates in one term.
     record OneVotePerTerm(Packet<VoteGranted> one, Packet<VoteGranted> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -71,7 +71,7 @@ interface Safety {
         }
     }
 
-    /// A server has heard of the term of every entry in its log.
+    /// No log entry has a higher term than the server that stores it.
     record LogWithinTerm(At<Server> server) implements Invariant {
         @Override
         public boolean holds() {

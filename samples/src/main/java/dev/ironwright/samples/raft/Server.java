@@ -5,14 +5,14 @@ import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
 
 import java.util.Optional;
 
-/// A server: the first three survive a restart, the others do not.
+/// The state of a Raft server. Only the term, vote and log survive a restart.
 ///
-/// @param term the newest term that it has heard of
-/// @param votedFor whom it voted for in that term
-/// @param commitIndex up to this place it knows its log to be committed
+/// @param term the highest term that it has seen
+/// @param votedFor the candidate that it voted for in that term
+/// @param commitIndex the highest log index known to be committed
 public record Server(int term, Optional<HostId> votedFor, Log log, Part part, int commitIndex) {
 
-    /// What a server is in its term.
+    /// A server's role in its current term.
     public enum Part {
         FOLLOWER,
         CANDIDATE,
@@ -29,7 +29,7 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
         return leads() && term == inTerm;
     }
 
-    /// The server when it has heard of this term: a newer one ends what it was in its own.
+    /// Returns the state after seeing a term. A higher term makes the server a follower.
     Server hearing(int other) {
         if (other <= term) return this;
         return new Server(other, Optional.empty(), log, Part.FOLLOWER, commitIndex);
@@ -63,12 +63,12 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
         return new Server(term, votedFor, log, Part.FOLLOWER, 0);
     }
 
-    /// True when its log has the entry that this says to be committed, if it says so of one.
+    /// Returns false if the message carries a committed entry that this log lacks.
     boolean agreesWith(AppendEntries said) {
         return said.previous() >= said.commitIndex() || hasEntryOf(said);
     }
 
-    /// True when its log has the entry of this, or there is none.
+    /// Returns true if this log contains the message's entry, or the message has none.
     boolean hasEntryOf(AppendEntries said) {
         return said.entry().stream().allMatch(entry -> log.has(said.previous() + 1, entry));
     }

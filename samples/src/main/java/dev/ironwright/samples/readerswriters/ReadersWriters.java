@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Actors read and write one resource: several may read at once, who writes must be alone.
+/// A readers-writers lock with a FIFO queue: readers share access, and a writer is exclusive.
 ///
-/// Everybody queues, and whoever is first in the queue is served next. So a writer waits for the
-/// readers before it, the readers after it wait for the writer, and nobody starves.
+/// Requests are served in order. A writer waits for earlier readers, and later readers wait for
+/// the writer, so no actor starves.
 public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
 
-    /// How many there are.
+    /// The number of participants.
     public record Bounds(@Default("3") @Range(min = 1, max = 10) int actors) {
 
         /// The actors by number, from 1.
@@ -23,16 +23,16 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// What somebody in the queue wants to do.
+    /// The kind of access requested.
     public enum Wish {
         READ,
         WRITE
     }
 
-    /// A place in the queue.
+    /// An actor's queued request for access.
     public record Request(Wish wish, int actor) {}
 
-    /// The resource: who reads it, who writes it, and who waits for it, in order.
+    /// The lock's state: the active readers and writers, and the queue of requests.
     public record Resource(
             ImmutableSortedSet<Integer> readers,
             ImmutableSortedSet<Integer> writers,
@@ -70,7 +70,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// The first in the queue is served.
+    /// Grants the request at the head of the queue.
     public record Serve() implements SharedAction<Resource> {
         @Override
         public Outcome<Resource> step(Resource self) {
@@ -98,7 +98,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// Nobody reads while somebody writes.
+    /// Readers and writers are never active at the same time.
     public record NobodyReadsWhatIsWritten(Resource resource) implements Invariant {
         @Override
         public boolean holds() {
@@ -106,7 +106,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// Two never write at once.
+    /// At most one writer is active.
     public record OneWriter(Resource resource) implements Invariant {
         @Override
         public boolean holds() {
@@ -114,7 +114,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// All can read at once.
+    /// All actors can read at the same time.
     public record AllRead(Resource resource, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -122,7 +122,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
     }
 
-    /// Somebody gets to write.
+    /// An actor can acquire write access.
     public record SomebodyWrites(Resource resource) implements Reachable {
         @Override
         public boolean holds() {

@@ -13,24 +13,23 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Clients write and read a register that servers keep by Paxos: it can be written once.
+/// A write-once register replicated with Paxos and checked for linearizability.
 ///
-/// A server that is asked to write proposes the value: it asks the others to prepare for its
-/// ballot, and when a majority has, it lets them accept the value, or the one of the greatest
-/// ballot that one of them had accepted. What a majority has accepted is decided, and the server
-/// says so to the others and to the client. Servers that know the decision answer reads. Each
-/// client writes one value and then reads, asking the servers in turn. The model is Stateright's.
+/// A server that receives a write runs both Paxos phases, proposing the client's value unless a
+/// previously accepted value is reported. It then announces the decision to the other servers
+/// and the client. Only servers that know the decision serve reads. Each client writes once and
+/// then reads from the next server. The model is ported from Stateright.
 public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
 
-    /// What the register holds that was never written.
+    /// The register's initial value.
     static final char EMPTY = '-';
 
-    /// How many there are.
+    /// The number of participants.
     public record Bounds(
             @Default("3") @Range(min = 2, max = 9) int servers,
             @Default("2") @Range(min = 1, max = 9) int clients) {}
 
-    /// An attempt to get a value decided: a later round is greater, and the proposer breaks ties.
+    /// A Paxos ballot, ordered by round and then by proposer.
     public record Ballot(int round, HostId proposer) implements Comparable<Ballot> {
 
         @Override
@@ -41,17 +40,17 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A value, and the request of a client that it be written.
+    /// A proposed value and the client request that submitted it.
     public record Proposal(int request, HostId client, char value) {}
 
     /// A proposal that was accepted in a ballot.
     public record Vote(Ballot ballot, Proposal proposal) {}
 
-    /// A ballot that a server has called, from its own point of view.
+    /// A proposer's state for its ballot.
     ///
-    /// @param proposal what it proposes: its own, or what may have been decided before
-    /// @param prepared who takes part, with what each had accepted
-    /// @param acceptors who has accepted the proposal
+    /// @param proposal its own proposal, or one adopted from an earlier ballot
+    /// @param prepared the servers that have promised, with their last votes
+    /// @param acceptors the servers that have accepted the proposal
     public record Attempt(
             Proposal proposal,
             ImmutableSortedMap<HostId, Optional<Vote>> prepared,
@@ -68,7 +67,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             return new Attempt(proposal, prepared, more.build());
         }
 
-        /// What was accepted in the greatest ballot, if anything was, else what is proposed here.
+        /// Returns the proposal of the highest reported ballot, or otherwise this server's own.
         Proposal safe() {
             return prepared.values().stream()
                     .flatMap(Optional::stream)
@@ -82,18 +81,18 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// Keeps the register, together with the other servers.
+    /// A replica, which acts as proposer, acceptor and learner.
     ///
-    /// @param ballot the greatest that it has heard of
-    /// @param attempt the only ballot that it has called itself
-    /// @param accepted what it has accepted last; what is decided, once it knows
+    /// @param ballot the highest ballot that it has seen
+    /// @param attempt its own ballot; it starts at most one
+    /// @param accepted its last vote, or the decision once known
     public record Server(
             Ballot ballot, Optional<Attempt> attempt, Optional<Vote> accepted, boolean decided) {}
 
-    /// Writes, then reads.
+    /// A client that writes once and then reads.
     ///
-    /// @param number its place among all hosts, which tells it whom to ask
-    /// @param awaited the request that it waits for an answer to; none when it is done
+    /// @param number its index among all hosts, which selects the servers that it contacts
+    /// @param awaited the pending request; empty when the client is done
     public record Client(int number, Optional<Integer> awaited) {
 
         boolean awaits(int request) {
@@ -101,43 +100,43 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface RegisterMessage extends Message {}
 
-    /// What clients and servers tell each other.
+    /// A message between a client and a server.
     public sealed interface ClientMessage extends RegisterMessage {}
 
-    /// What servers tell each other.
+    /// A message between servers.
     public sealed interface ServerMessage extends RegisterMessage {}
 
-    /// "Write this."
+    /// A write request.
     public record Put(int request, char value) implements ClientMessage {}
 
-    /// "What does the register hold?"
+    /// A read request.
     public record Get(int request) implements ClientMessage {}
 
-    /// "It is written."
+    /// The response to a write.
     public record PutOk(int request) implements ClientMessage {}
 
-    /// "This is what it holds."
+    /// The response to a read.
     public record GetOk(int request, char value) implements ClientMessage {}
 
-    /// "Take part in no lesser ballot."
+    /// Phase 1a: requests a promise to reject lower ballots.
     public record Prepare(Ballot ballot) implements ServerMessage {}
 
-    /// "I shall not, and this is what I accepted last."
+    /// Phase 1b: a promise, with the server's last vote.
     public record Prepared(Ballot ballot, Optional<Vote> accepted) implements ServerMessage {}
 
-    /// "Accept this."
+    /// Phase 2a: proposes a value.
     public record Accept(Vote vote) implements ServerMessage {}
 
-    /// "I have."
+    /// Phase 2b: accepts the proposal of a ballot.
     public record Accepted(Ballot ballot) implements ServerMessage {}
 
-    /// "A majority has."
+    /// Announces the proposal that a majority has accepted.
     public record Decided(Vote vote) implements ServerMessage {}
 
-    /// What the clients have seen; only the claims look at it.
+    /// A ghost variable with the history of client operations.
     public record Observed(History history) implements Ghost<Observed> {
 
         @Override
@@ -204,7 +203,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         return servers == at.role().size() / 2 + 1;
     }
 
-    /// A server that has called no ballot yet calls one for what a client wants written.
+    /// A server starts its only ballot when it receives a write request.
     public record Propose() implements Receive<Server, Put> {
         @Override
         public Outcome<Server> step(Server self, Packet<Put> in, Local at) {
@@ -222,7 +221,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A server takes part in a ballot that is greater than any it has heard of.
+    /// A server promises a ballot that is higher than any it has seen.
     public record TakePart() implements Receive<Server, Prepare> {
         @Override
         public Outcome<Server> step(Server self, Packet<Prepare> in, Local at) {
@@ -234,7 +233,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// When a majority takes part, it is asked to accept what may have been decided before.
+    /// After a majority has promised, the proposer selects a safe value and starts phase 2.
     public record Choose() implements Receive<Server, Prepared> {
         @Override
         public Outcome<Server> step(Server self, Packet<Prepared> in, Local at) {
@@ -251,7 +250,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A server accepts, unless it has heard of a greater ballot.
+    /// A server accepts a proposal unless it has seen a higher ballot.
     public record Vouch() implements Receive<Server, Accept> {
         @Override
         public Outcome<Server> step(Server self, Packet<Accept> in, Local at) {
@@ -280,7 +279,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A server hears what is decided.
+    /// A server learns the decision.
     public record Learn() implements Receive<Server, Decided> {
         @Override
         public Outcome<Server> step(Server self, Packet<Decided> in, Local at) {
@@ -290,7 +289,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A server that knows what is decided answers.
+    /// A server that knows the decision responds to a read.
     public record Answer() implements Receive<Server, Get> {
         @Override
         public Outcome<Server> step(Server self, Packet<Get> in, Local at) {
@@ -300,7 +299,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// The client has written, and asks the next server what the register holds.
+    /// After its write completes, a client sends a read to the next server.
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
@@ -320,7 +319,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// The servers are to the clients as one copy, on which one operation follows the other.
+    /// The history of operations is linearizable with respect to a single register.
     public record OneCopy(Observed observed) implements Linearizable {
         @Override
         public History history() {
@@ -333,7 +332,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// Servers that know what is decided know the same.
+    /// All servers that have decided agree on the proposal.
     public record Agreement(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -354,7 +353,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         }
     }
 
-    /// A proposer whose ballot is over does not try again, so its client may wait for ever.
+    /// Disables deadlock detection: a preempted proposer does not retry, so its client may
+    /// block.
     public record MayStop() implements Final {
         @Override
         public boolean holds() {

@@ -1,4 +1,4 @@
-/// Clients of a register that Paxos keeps.
+/// A write-once register replicated with Paxos.
 @NullMarked
 package dev.ironwright.samples.registerpaxos;
 

@@ -6,28 +6,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Writers put values into a ring that all readers read in full; nobody locks anything.
+/// A ring buffer without locks in which every reader reads every value, as in the LMAX
+/// Disruptor.
 ///
-/// The idea of the LMAX Disruptor: a writer claims the next number, and writes to that number's place
-/// as soon as the slowest reader is past it. A place says which number it holds once that is written.
+/// A writer claims the next sequence number once the slowest reader has passed the
+/// corresponding slot. It publishes the value by storing the sequence number in the slot.
 public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
 
-    /// How far to explore.
+    /// The bounds of the search.
     ///
-    /// @param size how many places the ring has
-    /// @param numbers how many values are written in all
+    /// @param size the number of slots
+    /// @param numbers the total number of values written
     public record Bounds(
             @Default("2") @Range(min = 1, max = 6) int writers,
             @Default("2") @Range(min = 1, max = 6) int readers,
             @Default("3") @Range(min = 1, max = 64) int size,
             @Default("6") @Range(min = 0, max = 200) int numbers) {}
 
-    /// What all share.
+    /// The shared ring buffer.
     ///
-    /// @param places the number that each place holds; 0 before the first is written
-    /// @param writing whether somebody is writing to each place
-    /// @param claimed the last number that a writer has claimed
-    /// @param read the last number that each reader has read
+    /// @param places the sequence number in each slot, or 0 if unwritten
+    /// @param writing whether each slot is being written
+    /// @param claimed the last sequence number claimed by a writer
+    /// @param read the last sequence number consumed by each reader
     public record Ring(
             List<Integer> places, List<Boolean> writing, int claimed, List<Integer> read) {
 
@@ -89,7 +90,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
                 .hosts(Reader.class, bounds.readers(), _ -> Outcome.to(new Reader(0)));
     }
 
-    /// A writer claims the next number when all readers are past what stands in its place.
+    /// A writer claims the next sequence number once all readers have passed its slot.
     public record BeginWrite(Bounds bounds) implements HostSharedAction<Writer, Ring> {
         @Override
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
@@ -101,7 +102,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// The value is there, and says its number.
+    /// A writer publishes its slot.
     public record EndWrite() implements HostSharedAction<Writer, Ring> {
         @Override
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
@@ -110,7 +111,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// A reader begins with its next number when that is there.
+    /// A reader starts reading its next sequence number once it is published.
     public record BeginRead() implements HostSharedAction<Reader, Ring> {
         @Override
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
@@ -121,7 +122,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// It says how far it has come.
+    /// A reader finishes reading and advances its cursor.
     public record EndRead() implements HostSharedAction<Reader, Ring> {
         @Override
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
@@ -130,7 +131,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// Nobody writes where somebody reads.
+    /// No slot is written while it is being read.
     public record NoDataRace(At<Reader> reader, Ring ring) implements Invariant {
         @Override
         public boolean holds() {
@@ -139,7 +140,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// No two write to one place.
+    /// No slot has two concurrent writers.
     public record PlacesHaveOneWriter(At<Writer> one, At<Writer> other, Ring ring)
             implements Invariant {
         @Override
@@ -159,7 +160,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
     }
 
-    /// When all is read, nothing is left to do.
+    /// The protocol terminates when every reader has read every value.
     public record Done(Ring ring, Bounds bounds) implements Final {
         @Override
         public boolean holds() {

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Nodes on a ring agree on one of them, by handing round the greatest of their names.
+/// Chang-Roberts leader election on a ring: the node with the highest identifier wins.
 ///
-/// The algorithm of Chang and Roberts. A candidate sends its name to its neighbour. A node hands
-/// on a greater name than its own and has thereby lost; it drops a smaller one. A name that comes
-/// back to its owner has passed everybody: the owner leads. Neighbours are joined by queues.
+/// A candidate sends its identifier to its neighbour over a FIFO channel. A node forwards a
+/// higher identifier, which means that it has lost, and discards a lower one. A node that
+/// receives its own identifier becomes the leader.
 public final class RingElection implements Protocol<RingElection.Bounds> {
 
-    /// The names of the nodes, in the order of the ring; no two should be the same.
+    /// The distinct identifiers of the nodes, in ring order.
     ///
-    /// @param fair true when every node goes on taking steps
+    /// @param fair whether every node keeps taking steps
     public record Bounds(@Default("1,2,3") List<Integer> ids, @Default("false") boolean fair) {
 
         public Bounds {
@@ -33,7 +33,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// How a node stands in the election.
+    /// A node's status in the election.
     public enum Status {
         IDLE,
         CANDIDATE,
@@ -44,7 +44,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
     /// A node on the ring.
     public record Node(int name, Status status) {}
 
-    /// "I would lead, or I know somebody who would."
+    /// Carries a candidate's identifier around the ring.
     public record Candidacy(int name) implements Message {}
 
     @Override
@@ -59,7 +59,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         return bounds.fair ? ring.roundRobin() : ring;
     }
 
-    /// A node that has heard of nobody better stands for election.
+    /// An idle node becomes a candidate.
     public record Start() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
@@ -69,7 +69,8 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// A node hands a greater name on, drops a smaller one, and leads when its own comes back.
+    /// A node forwards a higher identifier, discards a lower one, and wins on receiving its
+    /// own.
     public record Hear() implements Receive<Node, Candidacy> {
         @Override
         public Outcome<Node> step(Node self, Packet<Candidacy> in, Local at) {
@@ -90,7 +91,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// Nobody has a greater name than the leader.
+    /// The leader has the highest identifier.
     public record LeaderIsTheGreatest(At<Node> leader, At<Node> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -99,8 +100,8 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// Somebody is elected, because the greatest stands and its name goes from node to node: in each
-    /// queue it waits behind fewer and fewer others.
+    /// The node with the highest identifier is eventually elected, because its candidacy
+    /// advances through each channel in turn.
     @When("fair")
     public record TheGreatestComesToLead(Hosts<Node> nodes, Packets<Candidacy> sent, Bounds bounds)
             implements Chain {
@@ -140,7 +141,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// Somebody is elected.
+    /// A leader can be elected.
     public record SomebodyLeads(At<Node> node) implements Reachable {
         @Override
         public boolean holds() {
@@ -148,7 +149,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
     }
 
-    /// Everybody knows whether it leads.
+    /// The election terminates when every node has won or lost.
     public record Elected(At<Node> node) implements Final {
         @Override
         public boolean holds() {

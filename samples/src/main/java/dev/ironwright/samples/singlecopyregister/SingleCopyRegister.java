@@ -8,28 +8,27 @@ import dev.ironwright.protocols.history.Sequential;
 
 import java.util.Optional;
 
-/// Clients write and read a register of which a server keeps the only copy.
+/// An unreplicated register, which is linearizable with one server but not with two.
 ///
-/// With one server this is right. With two, each of which takes itself for the only one, a client
-/// may read from one server what it does not have from the other: the history of operations is
-/// not linearizable. Each client writes one value and then reads, asking the servers in turn.
+/// Servers do not communicate, so a read from one can miss a completed write to another. Each
+/// client writes once and then reads from the next server.
 public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bounds> {
 
-    /// What the register holds that was never written.
+    /// The register's initial value.
     static final char EMPTY = '-';
 
-    /// How many there are.
+    /// The number of participants.
     public record Bounds(
             @Default("1") @Range(min = 1, max = 10) int servers,
             @Default("2") @Range(min = 1, max = 10) int clients) {}
 
-    /// Keeps what was written last.
+    /// A server, which stores the last value written to it.
     public record Server(char value) {}
 
-    /// Writes, then reads.
+    /// A client that writes once and then reads.
     ///
-    /// @param number its place among all hosts, which tells it whom to ask
-    /// @param awaited the request that it waits for an answer to; none when it is done
+    /// @param number its index among all hosts, which selects the servers that it contacts
+    /// @param awaited the pending request; empty when the client is done
     public record Client(int number, Optional<Integer> awaited) {
 
         boolean awaits(int request) {
@@ -37,22 +36,22 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
     }
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface RegisterMessage extends Message {}
 
-    /// "Write this."
+    /// A write request.
     public record Put(int request, char value) implements RegisterMessage {}
 
-    /// "What was written last?"
+    /// A read request.
     public record Get(int request) implements RegisterMessage {}
 
-    /// "It is written."
+    /// The response to a write.
     public record PutOk(int request) implements RegisterMessage {}
 
-    /// "This was written last."
+    /// The response to a read.
     public record GetOk(int request, char value) implements RegisterMessage {}
 
-    /// What the clients have seen; only the claims look at it.
+    /// A ghost variable with the history of client operations.
     public record Observed(History history) implements Ghost<Observed> {
 
         @Override
@@ -110,7 +109,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
                 .send(serverFor(number, at), new Put(number, valueOf(at.index())));
     }
 
-    /// The server writes and says so.
+    /// A server applies and acknowledges a write.
     public record Write() implements Receive<Server, Put> {
         @Override
         public Outcome<Server> step(Server self, Packet<Put> in, Local at) {
@@ -119,7 +118,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
     }
 
-    /// The server answers.
+    /// A server responds to a read.
     public record Answer() implements Receive<Server, Get> {
         @Override
         public Outcome<Server> step(Server self, Packet<Get> in, Local at) {
@@ -127,7 +126,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
     }
 
-    /// The client has written, and asks the next server what the register holds.
+    /// After its write completes, a client sends a read to the next server.
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
@@ -147,7 +146,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
     }
 
-    /// The servers are to the clients as one copy, on which one operation follows the other.
+    /// The history of operations is linearizable with respect to a single register.
     public record OneCopy(Observed observed) implements Linearizable {
         @Override
         public History history() {
@@ -160,7 +159,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
     }
 
-    /// Somebody reads what was written.
+    /// A read can return a written value.
     public record SomethingIsRead(Packet<GetOk> answer) implements Reachable {
         @Override
         public boolean holds() {

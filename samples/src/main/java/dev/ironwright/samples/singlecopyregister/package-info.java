@@ -1,4 +1,4 @@
-/// Clients of a register of which there is one copy, or, wrongly, several.
+/// An unreplicated register, checked for linearizability.
 @NullMarked
 package dev.ironwright.samples.singlecopyregister;
 

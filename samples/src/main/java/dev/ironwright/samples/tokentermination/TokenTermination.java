@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Nodes on a ring find out that all of them are done, although a message can wake one again.
+/// Dijkstra's token-ring algorithm for distributed termination detection (EWD 840).
 ///
-/// Dijkstra's algorithm (EWD 840). Node 0 sends a white token round, from the last node down to
-/// itself, and a node passes it on when it is done. A node that sends a message to a higher one
-/// becomes black, and blackens the token when that comes by: behind the token somebody may have
-/// been woken. When a white token comes back to node 0, which is done and white, all are done.
+/// Node 0 sends a white token around the ring in descending order, and each node forwards it
+/// when idle. A node that sends a message to a higher node may reactivate one that the token
+/// has passed, so it turns black and later blackens the token. Termination is detected when a
+/// white token returns to node 0 while that node is idle and white.
 public final class TokenTermination implements Protocol<TokenTermination.Bounds> {
 
-    /// How many nodes there are on the ring.
+    /// The number of nodes on the ring.
     ///
-    /// @param fair true when the token does not lie anywhere for ever
+    /// @param fair whether the token is eventually forwarded when possible
     public record Bounds(
             @Default("3") @Range(min = 1, max = 10) int nodes, @Default("false") boolean fair) {
 
@@ -27,7 +27,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// White is as it should be, black may have woken somebody.
+    /// The color of a node or the token. Black means that a node may have been reactivated.
     public enum Color {
         WHITE,
         BLACK
@@ -63,7 +63,8 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// Why the token may leave the node that has it. TLC counts a step once for each reason.
+    /// A condition that allows the token to move. As in TLC, each counts as a separate
+    /// transition.
     public enum Reason {
         NODE_IS_DONE,
         NODE_IS_BLACK,
@@ -110,7 +111,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
                 .flatMap(color -> Stream.of(new Node(true, color), new Node(false, color)));
     }
 
-    /// Node 0 is not satisfied with the token that came back, and sends a white one round.
+    /// After an inconclusive round, node 0 starts another with a white token.
     public record InitiateProbe(Reason reason) implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
@@ -122,7 +123,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// A node passes the token on, when it is done or when this token will not do anyway.
+    /// A node forwards the token if it is idle or the round is already inconclusive.
     public record PassToken(@In("ring") int node, Reason reason) implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
@@ -136,7 +137,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// An active node sends a message, which wakes whoever gets it at once.
+    /// An active node sends a message, which immediately activates the receiver.
     public record SendMessage(@In("ring") int node, @In("ring") int receiver)
             implements SharedAction<Ring> {
         @Override
@@ -150,7 +151,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// A node is done, for now.
+    /// An active node becomes idle.
     public record Deactivate(@In("ring") int node) implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
@@ -159,7 +160,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// What node 0 believes to see is true.
+    /// If node 0 detects termination, all nodes are idle.
     public record TerminationIsReal(Ring ring, @In("ring") int node) implements Invariant {
         @Override
         public boolean holds() {
@@ -167,8 +168,8 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// Dijkstra's invariant: the nodes behind the token are done, or somebody up to the token is
-    /// black, or the token is.
+    /// Dijkstra's invariant: all nodes that the token has passed are idle, or one of the
+    /// remaining nodes is black, or the token is black.
     public record BehindTheTokenAllAreDone(Ring ring, @In("ring") int node) implements Invariant {
         @Override
         public boolean holds() {
@@ -180,10 +181,10 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// When all are done, node 0 finds out, because the token goes round three times at most.
+    /// Termination is detected within three rounds of the token.
     ///
-    /// The first time it may leave somebody black behind it, the second time it may come home black
-    /// because it met somebody black, and the third time all is white.
+    /// The first round may leave black nodes behind. The second whitens them but may return a
+    /// black token. In the third, everything is white.
     @When("fair")
     public record DoneIsSeen(Ring ring, Bounds bounds) implements Chain {
         @Override
@@ -223,7 +224,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// Node 0 can find out that all are done.
+    /// Node 0 can detect termination.
     public record TerminationIsSeen(Ring ring) implements Reachable {
         @Override
         public boolean holds() {
@@ -231,7 +232,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
     }
 
-    /// All are done, and node 0 knows.
+    /// The algorithm ends when node 0 has detected termination.
     public record Terminated(Ring ring) implements Final {
         @Override
         public boolean holds() {

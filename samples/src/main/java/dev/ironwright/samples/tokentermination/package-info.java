@@ -1,4 +1,4 @@
-/// Finding out that everybody is done, by a token that goes round.
+/// Dijkstra's token-ring termination detection (EWD 840).
 @NullMarked
 package dev.ironwright.samples.tokentermination;
 

@@ -7,13 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Resource managers commit a transaction or abort it, all of them alike.
+/// Lamport's TCommit specification: resource managers either all commit or all abort.
 ///
-/// This says what a commit protocol has to achieve and not how: a step looks at all resource
-/// managers at once, as no real one could. Lamport's TCommit; two-phase commit refines it.
+/// It specifies atomic commitment without a protocol, so each step reads the states of all
+/// resource managers. Two-phase commit refines it.
 public final class TransactionCommit implements Protocol<TransactionCommit.Bounds> {
 
-    /// How many take part.
+    /// The number of resource managers.
     public record Bounds(@Default("3") @Range(min = 1, max = 30) int resourceManagers) {
 
         /// The resource managers by number.
@@ -22,7 +22,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         }
     }
 
-    /// How far a resource manager is.
+    /// The state of a resource manager in the transaction.
     public enum Stage {
         WORKING,
         PREPARED,
@@ -30,7 +30,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         ABORTED
     }
 
-    /// How far each of the resource managers is.
+    /// The states of all resource managers.
     public record Transaction(List<Stage> stages) {
 
         public Transaction {
@@ -60,7 +60,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
                                 Collections.nCopies(bounds.resourceManagers, Stage.WORKING)));
     }
 
-    /// A resource manager has done its work.
+    /// A working resource manager prepares to commit.
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction all) {
@@ -79,7 +79,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         }
     }
 
-    /// A resource manager aborts, since nobody has committed.
+    /// A resource manager aborts, provided that none has committed.
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction all) {
@@ -90,7 +90,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         }
     }
 
-    /// Nobody commits what another aborts.
+    /// No resource manager commits while another aborts.
     public record Consistent(Transaction all) implements Invariant {
         @Override
         public boolean holds() {
@@ -98,7 +98,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         }
     }
 
-    /// What is finished stays as it is.
+    /// A decision to commit or abort never changes.
     public record Irrevocable(Change<Transaction> step, @In("managers") int manager)
             implements StepInvariant {
         @Override
@@ -118,7 +118,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         }
     }
 
-    /// All have committed or aborted.
+    /// The protocol terminates when every resource manager has committed or aborted.
     public record Settled(Transaction all) implements Final {
         @Override
         public boolean holds() {

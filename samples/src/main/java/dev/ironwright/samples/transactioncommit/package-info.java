@@ -1,4 +1,4 @@
-/// What it means to commit a transaction, with nothing said of how.
+/// Lamport's TCommit specification of atomic commitment.
 @NullMarked
 package dev.ironwright.samples.transactioncommit;
 

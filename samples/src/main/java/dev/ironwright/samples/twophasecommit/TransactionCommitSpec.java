@@ -8,11 +8,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What a commit protocol has to achieve: all commit, or none does. Lamport's TCommit, as in the
-/// sample `transaction-commit`.
+/// The specification of atomic commitment: all resource managers commit, or none does.
+///
+/// This is Lamport's TCommit, as in the sample `transaction-commit`.
 public final class TransactionCommitSpec implements Specification<TransactionCommitSpec.Bounds> {
 
-    /// How many take part.
+    /// The number of resource managers.
     public record Bounds(@Default("3") @Range(min = 1, max = 30) int resourceManagers) {
 
         /// The resource managers by number.
@@ -21,7 +22,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         }
     }
 
-    /// How far each of the resource managers is.
+    /// The states of all resource managers.
     public record Transaction(List<Stage> stages) {
 
         Transaction with(int manager, Stage stage) {
@@ -37,7 +38,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         return new Setup().shared(new Transaction(working));
     }
 
-    /// A resource manager has done its work.
+    /// A working resource manager prepares to commit.
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction all) {
@@ -57,7 +58,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         }
     }
 
-    /// A resource manager aborts, while nobody has committed.
+    /// A resource manager aborts, provided that none has committed.
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction all) {
@@ -67,7 +68,7 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         }
     }
 
-    /// It is over when all have committed, or all have aborted.
+    /// The transaction terminates when every resource manager has committed or aborted.
     public record Settled(Transaction all) implements Final {
         @Override
         public boolean holds() {

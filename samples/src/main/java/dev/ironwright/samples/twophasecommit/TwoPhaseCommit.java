@@ -7,22 +7,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Resource managers, each with a part of one transaction, all commit it or all abort it.
+/// Two-phase commit: resource managers either all commit a transaction or all abort it.
 ///
-/// Each of them may abort until it has told the transaction manager that it is prepared; from then
-/// on it waits for the decision. The transaction manager decides to commit when it has heard that
-/// all are prepared, and may decide to abort at any time before. The model is that of Lamport's
-/// TwoPhase: a decision is sent to everyone at once, and there are no crashes.
+/// A resource manager may abort until it has prepared, and then waits for the decision. The
+/// transaction manager commits once all have prepared, and may abort at any earlier time. As in
+/// Lamport's TwoPhase specification, the decision is broadcast atomically and hosts do not
+/// crash.
 public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
 
-    /// How many take part.
+    /// The number of resource managers.
     ///
-    /// @param fair true when the transaction manager does not wait for ever, and what is sent arrives
+    /// @param fair whether the transaction manager eventually decides, and delivery is fair
     public record Bounds(
             @Default("3") @Range(min = 1, max = 30) int resourceManagers,
             @Default("false") boolean fair) {}
 
-    /// How far a resource manager is.
+    /// The state of a resource manager in the transaction.
     public enum Stage {
         WORKING,
         PREPARED,
@@ -30,19 +30,19 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         ABORTED
     }
 
-    /// Holds a part of the transaction.
+    /// A participant in the transaction.
     public record ResourceManager(Stage stage) {}
 
-    /// What the transaction manager has decided.
+    /// The transaction manager's decision.
     public enum Decision {
         NONE,
         COMMIT,
         ABORT
     }
 
-    /// Decides for all.
+    /// The coordinator of the transaction.
     ///
-    /// @param prepared the resource managers that it knows to be prepared
+    /// @param prepared the resource managers known to be prepared
     public record TransactionManager(Decision decision, Set<HostId> prepared) {
 
         TransactionManager hearingOf(HostId manager) {
@@ -57,10 +57,10 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// What they tell each other.
+    /// The messages of the protocol.
     public sealed interface TwoPhaseMessage extends Message {}
 
-    /// "I shall do as you decide."
+    /// A resource manager's vote to commit.
     public record Prepared() implements TwoPhaseMessage {}
 
     /// The decision to commit.
@@ -86,7 +86,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         return bounds.fair ? all.roundRobin() : all;
     }
 
-    /// A resource manager has done its work and gives its word.
+    /// A resource manager prepares and notifies the transaction manager.
     public record Prepare() implements HostAction<ResourceManager> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Local at) {
@@ -96,7 +96,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// A resource manager gives up. It need not say so: the others will wait for it in vain.
+    /// A working resource manager aborts on its own, without sending a message.
     public record ChooseToAbort() implements HostAction<ResourceManager> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Local at) {
@@ -105,7 +105,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// A resource manager does as was decided.
+    /// A resource manager receives the decision to commit.
     public record ObeyCommit() implements Receive<ResourceManager, Commit> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Packet<Commit> in, Local at) {
@@ -113,7 +113,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// A resource manager does as was decided.
+    /// A resource manager receives the decision to abort.
     public record ObeyAbort() implements Receive<ResourceManager, Abort> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Packet<Abort> in, Local at) {
@@ -121,7 +121,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// The transaction manager hears that one of them is prepared.
+    /// The transaction manager records that a resource manager is prepared.
     public record HearPrepared() implements Receive<TransactionManager, Prepared> {
         @Override
         public Outcome<TransactionManager> step(
@@ -152,7 +152,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// Nobody commits what another aborts.
+    /// No resource manager commits while another aborts.
     public record Consistent(At<ResourceManager> one, At<ResourceManager> other)
             implements Invariant {
         @Override
@@ -161,7 +161,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// Seen from outside, all resource managers commit, or none does.
+    /// Two-phase commit refines the specification of atomic commitment.
     public record RefinesTransactionCommit(Hosts<ResourceManager> managers)
             implements Refinement<TransactionCommitSpec.Transaction> {
         @Override
@@ -177,7 +177,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// Every resource manager gets to commit or abort, because a decision is made and arrives.
+    /// Every resource manager eventually commits or aborts.
     @When("fair")
     public record EverybodySettles(At<ResourceManager> manager, At<TransactionManager> decider)
             implements Chain {
@@ -211,7 +211,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// Somebody who gave its word can be told to abort.
+    /// The transaction manager can abort after a resource manager has prepared.
     public record CanAbortPrepared(At<TransactionManager> manager) implements Reachable {
         @Override
         public boolean holds() {
@@ -230,7 +230,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// Who has given its word aborts when it is told to.
+    /// A prepared resource manager can abort on receiving the decision.
     public record CanAbortWhenTold(At<ResourceManager> manager, Packet<Prepared> word)
             implements Reachable {
         @Override
@@ -239,7 +239,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         }
     }
 
-    /// All have committed or aborted.
+    /// The protocol terminates when every resource manager has committed or aborted.
     public record Settled(At<ResourceManager> manager) implements Final {
         @Override
         public boolean holds() {

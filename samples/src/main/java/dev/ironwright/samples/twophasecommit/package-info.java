@@ -1,4 +1,4 @@
-/// Two-phase commit as Gray wrote it down.
+/// Gray's two-phase commit protocol.
 @NullMarked
 package dev.ironwright.samples.twophasecommit;
 

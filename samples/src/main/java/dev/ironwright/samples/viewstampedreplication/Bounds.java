@@ -2,12 +2,12 @@ package dev.ironwright.samples.viewstampedreplication;
 
 import dev.ironwright.protocols.*;
 
-/// How far to explore.
+/// The search bounds for Viewstamped Replication.
 ///
-/// @param requests how many requests each client makes, one after the other
-/// @param lastView the view in which nobody suspects the primary any more; the first is 0
-/// @param crashes how often a replica may lose its state, all replicas together
-/// @param stateTransfer whether a replica that is behind asks another one for what it misses
+/// @param requests the number of sequential requests per client
+/// @param lastView the highest view number, counted from 0
+/// @param crashes the total number of crashes among all replicas
+/// @param stateTransfer whether lagging replicas request missing operations
 public record Bounds(
         @Default("3") @Range(min = 3, max = 7) int replicas,
         @Default("1") @Range(min = 1, max = 4) int clients,

@@ -5,11 +5,11 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
 import java.util.Optional;
 
-/// Section 4.3 of the paper: a replica that has lost its state gets it back from the others.
+/// The recovery protocol (section 4.3 of "Viewstamped Replication Revisited"): a crashed
+/// replica restores its state from the others.
 interface CrashRecovery {
 
-    /// A replica loses its state and starts again. One that does not start again is one whose
-    /// packets are never delivered.
+    /// A replica loses its state and restarts. Undelivered packets model a permanent crash.
     record Crash(Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -18,7 +18,8 @@ interface CrashRecovery {
         }
     }
 
-    /// A replica that takes part in a view says in which, and what it knows if it is the primary.
+    /// A replica responds to a recovery request with its view, and with its log if it is the
+    /// primary.
     record ReceiveRecovery(Bounds bounds) implements Receive<Replica, Recovery> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Recovery> in, Local at) {
@@ -33,7 +34,7 @@ interface CrashRecovery {
         }
     }
 
-    /// A replica has heard from f+1 others, and from the primary of the latest view among theirs.
+    /// A replica recovers after f+1 responses, including one from the latest view's primary.
     record Recover(Bounds bounds) implements ReadInbox<Replica, RecoveryResponse> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<RecoveryResponse> in, Local at) {

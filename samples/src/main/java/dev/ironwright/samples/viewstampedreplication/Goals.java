@@ -3,7 +3,7 @@ package dev.ironwright.samples.viewstampedreplication;
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
-/// What should happen, and where the bounds end.
+/// The reachability goals and search constraints of Viewstamped Replication.
 interface Goals {
 
     /// An operation commits.
@@ -14,7 +14,7 @@ interface Goals {
         }
     }
 
-    /// A view begins with an operation that nobody knew to be committed.
+    /// A new view inherits an operation that is not yet known to be committed.
     @When("changesViews")
     record PreparedIsCarriedOver(Packet<StartView> start) implements Reachable {
         @Override
@@ -45,7 +45,7 @@ interface Goals {
         }
     }
 
-    /// A replica that is behind is sent what it lacks.
+    /// A lagging replica is sent its missing operations.
     @When("stateTransfer")
     record StragglerIsSentState(Packet<NewState> sent) implements Reachable {
         @Override
@@ -54,7 +54,7 @@ interface Goals {
         }
     }
 
-    /// The replicas together crash no more often than the bounds say.
+    /// Limits the total number of crashes.
     record CrashBudget(Hosts<Replica> replicas, Bounds bounds) implements Constraint {
         @Override
         public boolean holds() {
@@ -62,7 +62,7 @@ interface Goals {
         }
     }
 
-    /// The network may lose everything, so it may be over anywhere.
+    /// Disables deadlock detection, because the network may lose every packet.
     record Anywhere() implements Final {
         @Override
         public boolean holds() {

@@ -3,8 +3,8 @@ package dev.ironwright.samples.viewstampedreplication;
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
-/// Section 4.1 of the paper: requests are ordered by the primary and executed when a quorum has
-/// them.
+/// Normal operation (section 4.1 of "Viewstamped Replication Revisited"): the primary orders
+/// requests, and executes each once a quorum has logged it.
 interface NormalOperation {
 
     /// A client has its reply and makes its next request.
@@ -22,7 +22,7 @@ interface NormalOperation {
         }
     }
 
-    /// The primary appends a request that its client table does not have, and has it prepared.
+    /// The primary appends a request that is not in its client table, and broadcasts Prepare.
     record ReceiveRequest(Bounds bounds) implements Receive<Replica, Request> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Request> in, Local at) {
@@ -36,7 +36,7 @@ interface NormalOperation {
         }
     }
 
-    /// A backup appends what comes next, and says so. What it has, it says again.
+    /// A backup appends and acknowledges the next operation, or acknowledges a duplicate again.
     record ReceivePrepare() implements Receive<Replica, Prepare> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Prepare> in, Local at) {
@@ -52,8 +52,8 @@ interface NormalOperation {
         }
     }
 
-    /// The primary executes the next operation when f backups have it, and replies. It tells the
-    /// backups at once, as if there were no other request to tell them with.
+    /// The primary executes the next operation once f backups have it, and replies. It sends
+    /// Commit immediately instead of piggybacking it on the next Prepare.
     record CommitNext(Bounds bounds) implements ReadInbox<Replica, PrepareOk> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<PrepareOk> in, Local at) {
@@ -69,7 +69,7 @@ interface NormalOperation {
         }
     }
 
-    /// A backup executes what it is told to be committed.
+    /// A backup executes the operations up to the primary's commit number.
     record ReceiveCommit() implements Receive<Replica, Commit> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Commit> in, Local at) {

@@ -2,9 +2,9 @@ package dev.ironwright.samples.viewstampedreplication;
 
 import dev.ironwright.protocols.*;
 
-/// What a client asks for: to be told which place in the log its request got.
+/// A client operation, whose result is its position in the replicated log.
 ///
-/// @param request the client's number for it, from 1
+/// @param request the client's request number, from 1
 public record Operation(HostId client, int request) {
 
     @Override

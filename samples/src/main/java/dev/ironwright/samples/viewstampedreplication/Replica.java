@@ -3,15 +3,15 @@ package dev.ironwright.samples.viewstampedreplication;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A copy of the service.
+/// The state of a replica in Viewstamped Replication.
 ///
-/// The op-number is the length of the log. The client table is what the log says of each client.
-/// All of this is lost in a crash but the nonce, for which the paper takes a clock.
+/// The op-number is the log's length, and the client table is derived from the log. A crash
+/// erases everything except the nonce, which the paper derives from a clock.
 ///
 /// @param lastNormal the last view in which its status was normal
-/// @param log the operations in the order of their op-numbers, the first of which is 1
-/// @param commit the op-number of the last operation that it knows to be committed
-/// @param nonce how often it has crashed
+/// @param log the operations, by op-number from 1
+/// @param commit the op-number of the last operation known to be committed
+/// @param nonce the number of times that it has crashed
 public record Replica(
         Status status, int view, int lastNormal, List<Operation> log, int commit, int nonce) {
 

@@ -5,28 +5,25 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.Optional;
 
-/// What clients and replicas tell each other, by the paper's names.
+/// The messages of Viewstamped Replication, named as in the paper.
 public sealed interface ReplicationMessage extends Message {
 
-    /// "Execute this."
+    /// A client's request to execute an operation.
     record Request(Operation operation) implements ReplicationMessage {}
 
-    /// "This has been executed; it is the `result`-th operation."
+    /// The response to a client. The result is the operation's position in the log.
     record Reply(int view, Operation operation, int result) implements ReplicationMessage {}
 
-    /// What the primary of a view sends while all is well.
-    ///
-    /// @see Prepare
-    /// @see Commit
+    /// A message from the primary during normal operation: [Prepare] or [Commit].
     sealed interface FromPrimary extends ReplicationMessage {
 
         int view();
 
-        /// The op-number that a replica must have come to before it can do as it is told.
+        /// Returns the op-number that a replica must have reached to process this message.
         int needs();
     }
 
-    /// "Append this, with this op-number; those up to `commit` are committed."
+    /// Replicates an operation, and carries the primary's commit number.
     record Prepare(int view, Operation operation, int opNumber, int commit) implements FromPrimary {
         @Override
         public int needs() {
@@ -34,7 +31,7 @@ public sealed interface ReplicationMessage extends Message {
         }
     }
 
-    /// "All up to this op-number are committed."
+    /// Announces the primary's commit number.
     record Commit(int view, int commit) implements FromPrimary {
         @Override
         public int needs() {
@@ -42,19 +39,19 @@ public sealed interface ReplicationMessage extends Message {
         }
     }
 
-    /// "My log has all operations up to this one."
+    /// Acknowledges all operations up to an op-number.
     record PrepareOk(int view, int opNumber) implements ReplicationMessage {}
 
-    /// What leads to a new view.
+    /// A message that makes its receiver join a view change.
     sealed interface ToNewView extends ReplicationMessage {
 
         int view();
     }
 
-    /// "The primary seems to have failed. On to this view!"
+    /// Proposes a new view because the primary is suspected to have failed.
     record StartViewChange(int view) implements ToNewView {}
 
-    /// "Enough of us want this view. This is the log with which I come out of my last one."
+    /// Sends a replica's log to the new primary once a quorum supports the view change.
     record DoViewChange(int view, List<Operation> log, int lastNormal, int commit)
             implements ToNewView {
 
@@ -63,7 +60,7 @@ public sealed interface ReplicationMessage extends Message {
         }
     }
 
-    /// "The view begins, and this is its log."
+    /// Announces a new view and its initial log.
     record StartView(int view, List<Operation> log, int commit) implements ReplicationMessage {
 
         public StartView {
@@ -71,10 +68,10 @@ public sealed interface ReplicationMessage extends Message {
         }
     }
 
-    /// "I have lost my state. Which one has the service?"
+    /// A restarted replica's request for the current state.
     record Recovery(int nonce) implements ReplicationMessage {}
 
-    /// "I am in this view." Its primary also tells what it knows.
+    /// The response to a recovery request. Only the primary includes its log.
     record RecoveryResponse(int view, int nonce, Optional<Known> known)
             implements ReplicationMessage {}
 
@@ -86,10 +83,10 @@ public sealed interface ReplicationMessage extends Message {
         }
     }
 
-    /// "I have the log of this view up to this op-number, and need the rest."
+    /// Requests the log entries after an op-number, for state transfer.
     record GetState(int view, int after) implements ReplicationMessage {}
 
-    /// "These follow in this view after that op-number."
+    /// Returns the log entries after an op-number, for state transfer.
     record NewState(int view, int after, List<Operation> rest, int commit)
             implements ReplicationMessage {
 

@@ -6,7 +6,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/// What is true in every state.
+/// The safety properties of Viewstamped Replication.
 interface Safety {
 
     /// Replicas agree on what they have executed, and in which order.
@@ -18,7 +18,7 @@ interface Safety {
         }
     }
 
-    /// What a client was told of is in the log of every later view, with the same op-number.
+    /// An operation acknowledged to a client keeps its op-number in every later view.
     record CommittedSurvives(Packet<Reply> reply, Packet<StartView> start) implements Invariant {
         @Override
         public boolean holds() {
@@ -49,7 +49,7 @@ interface Safety {
         }
     }
 
-    /// Those who come out of the same view have the same log, as far as they have any.
+    /// Replicas with the same last normal view agree on the common prefix of their logs.
     record LogsOfAViewAgree(At<Replica> one, At<Replica> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -75,7 +75,7 @@ interface Safety {
         }
     }
 
-    /// What a replica knows to be committed is in its log.
+    /// A replica's commit number never exceeds the length of its log.
     record CommitWithinLog(At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -83,8 +83,7 @@ interface Safety {
         }
     }
 
-    /// An operation is executed once, and has one place: two replies about one of them tell the
-    /// same place, and two about one place tell of the same operation.
+    /// Two replies report the same log position if and only if they are for the same operation.
     record RepliesAgree(Packet<Reply> one, Packet<Reply> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -93,7 +92,7 @@ interface Safety {
         }
     }
 
-    /// Whoever was replied to had asked.
+    /// Every reply has a matching request.
     record ReplyWasAskedFor(Packet<Reply> reply) implements Witnessed<Packet<Request>> {
         @Override
         public Optional<Packet<Request>> witness(Iterable<Packet<Request>> requests) {
@@ -104,8 +103,8 @@ interface Safety {
         }
     }
 
-    /// What a client was told of was prepared by f backups in one view, that of the reply or an
-    /// earlier one.
+    /// An acknowledged operation was prepared by f backups in the reply's view or an earlier
+    /// one.
     record ReplyIsJustified(Packet<Reply> reply, Bounds bounds)
             implements Witnessed<Packet<PrepareOk>> {
         @Override
@@ -126,8 +125,8 @@ interface Safety {
         }
     }
 
-    /// Whoever has said that it has prepared an operation has it still, or is in a later view, or
-    /// has lost it and does not count until it is recovered.
+    /// A replica that sent PrepareOk still has the operation, is in a later view, or is
+    /// recovering.
     record PrepareOkIsKept(Packet<PrepareOk> ok, At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -140,7 +139,7 @@ interface Safety {
         }
     }
 
-    /// Whoever has sent its log for a view takes part in none before it, also after a crash.
+    /// A replica that sent DoViewChange never rejoins an earlier view, even after a crash.
     record DoViewChangeIsKept(Packet<DoViewChange> sent, At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -151,8 +150,7 @@ interface Safety {
         }
     }
 
-    /// A replica that is recovering has nothing to offer and takes part in nothing until it is
-    /// back to normal.
+    /// A recovering replica does not participate in the protocol until its status is normal.
     record RecoveringTakesNoPart(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {

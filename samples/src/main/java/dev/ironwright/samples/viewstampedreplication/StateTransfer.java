@@ -5,10 +5,11 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
 import java.util.stream.Stream;
 
-/// Section 5.2 of the paper: a replica that has missed something is sent it.
+/// State transfer (section 5.2 of "Viewstamped Replication Revisited"): a lagging replica
+/// fetches the operations that it missed.
 interface StateTransfer {
 
-    /// A replica hears from a primary what it cannot do, because its log or its view is behind.
+    /// A replica requests state when a message shows that its log or view is behind.
     record AskForState(Bounds bounds) implements Receive<Replica, FromPrimary> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<FromPrimary> in, Local at) {
@@ -24,7 +25,7 @@ interface StateTransfer {
         }
     }
 
-    /// A replica sends what another one lacks of the log of their view.
+    /// A replica sends the requested suffix of its log.
     record ReceiveGetState() implements Receive<Replica, GetState> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<GetState> in, Local at) {
@@ -39,8 +40,8 @@ interface StateTransfer {
         }
     }
 
-    /// A replica takes what it was lacking. Coming from an earlier view it keeps only what was
-    /// committed there; no sooner than now, since until now it may be asked for all that it has.
+    /// A replica installs the transferred entries. If it was in an earlier view, it discards
+    /// its uncommitted entries only now, because a view change might have needed them.
     record ReceiveNewState() implements Receive<Replica, NewState> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<NewState> in, Local at) {

@@ -1,6 +1,6 @@
 package dev.ironwright.samples.viewstampedreplication;
 
-/// What a replica is busy with.
+/// The sub-protocol that a replica is running: normal operation, view change or recovery.
 public enum Status {
     NORMAL,
     VIEW_CHANGE,

@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Section 4.2 of the paper: the next primary takes over with the log of the last view.
+/// View changes (section 4.2 of "Viewstamped Replication Revisited"): the next primary takes
+/// over with the most recent log.
 interface ViewChanges {
 
-    /// A replica waits in vain, for the primary or for the view to begin.
+    /// A replica times out waiting for the primary or a new view, and starts a view change.
     record SuspectPrimary(Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -22,7 +23,7 @@ interface ViewChanges {
         }
     }
 
-    /// A replica hears of a later view that others want, and wants it too.
+    /// A replica joins a view change to a later view.
     record JoinViewChange() implements Receive<Replica, ToNewView> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<ToNewView> in, Local at) {
@@ -33,8 +34,7 @@ interface ViewChanges {
         }
     }
 
-    /// With f others wanting the view, a replica sends its log to the next primary, which may be
-    /// itself.
+    /// Once f others support the view change, a replica sends its log to the new primary.
     record SendDoViewChange(Bounds bounds) implements ReadInbox<Replica, StartViewChange> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<StartViewChange> in, Local at) {
@@ -48,8 +48,8 @@ interface ViewChanges {
         }
     }
 
-    /// The next primary has the logs of f+1 replicas. It begins the view with the best of them,
-    /// and replies to the clients of what it had not executed.
+    /// The new primary starts its view with the most recent of f+1 logs, and replies to the
+    /// clients of newly executed operations.
     record BeginView(Bounds bounds) implements ReadInbox<Replica, DoViewChange> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<DoViewChange> in, Local at) {
@@ -87,7 +87,7 @@ interface ViewChanges {
             return move;
         }
 
-        /// What any so many different replicas have sent.
+        /// Returns all selections of `size` messages from distinct replicas.
         private static List<List<DoViewChange>> quorums(List<Packet<DoViewChange>> sent, int size) {
             if (size == 0) return List.of(List.of());
             var all = new ArrayList<List<DoViewChange>>();
@@ -107,7 +107,7 @@ interface ViewChanges {
         }
     }
 
-    /// A replica takes the log with which a view begins, and has prepared what is in it.
+    /// A replica installs the log of a new view and acknowledges its operations.
     record ReceiveStartView() implements Receive<Replica, StartView> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<StartView> in, Local at) {

@@ -3,12 +3,11 @@ package dev.ironwright.samples.viewstampedreplication;
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.Request;
 
-/// Replicas run one service in step: a primary orders the requests, and when it fails the next
-/// replica takes its place.
+/// Viewstamped Replication: primary-backup replication with view changes and diskless recovery.
 ///
-/// Liskov and Cowling's "Viewstamped Replication Revisited" (2012). Nothing is written to disk: a
-/// replica that crashes asks the others for what it knew. Hosts look into all that was ever sent to
-/// them where the paper has them count, so what they have counted is no part of their state.
+/// Based on Liskov and Cowling's "Viewstamped Replication Revisited" (2012). A crashed replica
+/// restores its state from the others. Hosts count quorums directly in their inboxes, so the
+/// counts are not part of their state.
 public final class ViewstampedReplication
         implements Protocol<Bounds>,
                 NormalOperation,
@@ -28,7 +27,7 @@ public final class ViewstampedReplication
         return bounds.clients() > 1 ? setup.symmetric(Client.class) : setup;
     }
 
-    /// A client starts with its first request on its way.
+    /// A client starts with its first request in flight.
     private static Outcome<Client> asking(Local at) {
         return Outcome.to(new Client(1))
                 .broadcast(at.hosts(Replica.class), new Request(new Operation(at.self(), 1)));
