@@ -1,6 +1,8 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.internal.bytecode.NarrowingMethods;
+import dev.ironwright.protocols.internal.bytecode.OverflowingMethods;
+import dev.ironwright.protocols.internal.bytecode.OverflowingMethods.Replacement;
 import dev.ironwright.protocols.model.Exact;
 
 import java.lang.classfile.CodeBuilder;
@@ -15,44 +17,23 @@ import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// The JDK's methods that wrap round, and what says the same exactly.
+/// Redirects bytecode calls of JDK methods that can overflow to overflow-checked equivalents.
 final class ExactCalls {
-
-    private static final ClassDesc MATH = ClassDesc.of("java.lang.Math");
-    private static final ClassDesc EXACT = ClassDesc.of(Exact.class.getName());
-
-    private static final Map<String, Exactly> METHODS =
-            Map.ofEntries(
-                    Map.entry("java.lang.Integer.sum", new Exactly(MATH, "addExact")),
-                    Map.entry("java.lang.Long.sum", new Exactly(MATH, "addExact")),
-                    Map.entry("java.lang.Math.abs", new Exactly(MATH, "absExact")),
-                    Map.entry("java.util.stream.IntStream.sum", new Exactly(EXACT, "sum")),
-                    Map.entry("java.util.stream.LongStream.sum", new Exactly(EXACT, "sum")),
-                    Map.entry(
-                            "java.util.stream.Collectors.summingInt",
-                            new Exactly(EXACT, "summingInt")),
-                    Map.entry(
-                            "java.util.stream.Collectors.summingLong",
-                            new Exactly(EXACT, "summingLong")));
 
     private ExactCalls() {}
 
-    /// A static method with the same arguments, the receiver being the first.
-    private record Exactly(ClassDesc owner, String name) {}
-
-    /// What writes the exact call; empty when the call is none of these.
+    /// Returns an emitter for the checked call, or empty if the call needs no replacement.
     static Optional<Consumer<CodeBuilder>> of(InvokeInstruction call) {
         var owner = call.owner().asSymbol();
         var isStatic = call.opcode() == Opcode.INVOKESTATIC;
         return exactly(owner, call.name().stringValue(), call.typeSymbol())
                 .map(it -> {
                     var type = isStatic ? call.typeSymbol() : received(owner, call.typeSymbol());
-                    return to -> to.invokestatic(it.owner(), it.name(), type);
+                    return to -> to.invokestatic(owner(it), it.name(), type);
                 });
     }
 
@@ -106,7 +87,7 @@ final class ExactCalls {
             if (found.isPresent()) {
                 return MethodHandleDesc.ofMethod(
                         DirectMethodHandleDesc.Kind.STATIC,
-                        found.get().owner(),
+                        owner(found.get()),
                         found.get().name(),
                         method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
                                 ? received(method.owner(), type)
@@ -123,16 +104,17 @@ final class ExactCalls {
         };
     }
 
-    private static Optional<Exactly> exactly(ClassDesc owner, String name, MethodTypeDesc type) {
+    private static ClassDesc owner(Replacement method) {
+        return ClassDesc.of(method.owner().getName());
+    }
+
+    private static Optional<Replacement> exactly(
+            ClassDesc owner, String name, MethodTypeDesc type) {
         if (narrows(owner, name)) {
-            return Optional.of(new Exactly(EXACT, name));
+            return Optional.of(new Replacement(Exact.class, name));
         }
         var isOfFractions = type.returnType().descriptorString().matches("[DF]");
-        return Optional.ofNullable(
-                        METHODS.get(
-                                owner.descriptorString().replaceAll("^L|;$", "").replace('/', '.')
-                                        + "."
-                                        + name))
+        return OverflowingMethods.replacement(owner.packageName() + "." + owner.displayName(), name)
                 .filter(_ -> !isOfFractions);
     }
 

@@ -4,27 +4,17 @@ import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.protocols.internal.bytecode.NarrowingMethods;
+import dev.ironwright.protocols.internal.bytecode.OverflowingMethods;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Map;
-
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.type.TypeKind;
 
 /// The JDK's methods that wrap round, and what says the same exactly.
 record ExactCalls(Trees trees, ExactText.Names names) {
-
-    private static final Map<String, String> METHODS =
-            Map.of(
-                    "java.lang.Integer.sum", "Math.addExact",
-                    "java.lang.Long.sum", "Math.addExact",
-                    "java.lang.Math.abs", "Math.absExact",
-                    "java.util.stream.IntStream.sum", "reduce(0, Math::addExact)",
-                    "java.util.stream.LongStream.sum", "reduce(0, Math::addExact)",
-                    "java.util.stream.Collectors.summingInt", "Exact.summingInt",
-                    "java.util.stream.Collectors.summingLong", "Exact.summingLong");
 
     /// The exact method instead of the one that is named here, or a whole call `reduce(…)` on the
     /// same stream; empty when the method may stay, such as one that gives a fraction.
@@ -34,9 +24,15 @@ record ExactCalls(Trees trees, ExactText.Names names) {
         if (method == null || type == TypeKind.DOUBLE || type == TypeKind.FLOAT) {
             return "";
         }
-        return METHODS.getOrDefault(method.getEnclosingElement() + "." + method.getSimpleName(), "")
-                .replaceFirst("\\bMath\\b", names.math())
-                .replaceFirst("\\bExact\\b", names.exact());
+        var owner = String.valueOf(method.getEnclosingElement());
+        return OverflowingMethods.replacement(owner, method.getSimpleName().toString())
+                .map(it ->
+                        method.getModifiers().contains(Modifier.STATIC)
+                                ? (it.owner() == Math.class ? names.math() : names.exact())
+                                        + "."
+                                        + it.name()
+                                : "reduce(0, " + names.math() + "::addExact)")
+                .orElse("");
     }
 
     /// Returns the name of the method if it is `Long.intValue` or similar, and otherwise "".
