@@ -281,7 +281,7 @@ class CheckTest {
         assertEquals("Go", error(run, "action"));
         assertEquals("host0 = Host[n=0]", error(run, "state"));
         assertTrue(error(run, "message").contains("integer overflow"), run.out());
-        assertTrue(error(run, "usualCause").contains("outgrows its type"), run.out());
+        assertTrue(error(run, "usualCause").contains("overflowed its type"), run.out());
     }
 
     /// A counter whose step has this statement in line 8.

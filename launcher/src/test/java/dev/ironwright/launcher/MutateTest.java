@@ -129,7 +129,7 @@ class MutateTest {
         assertEquals(
                 List.of("same-behaviour", "same-behaviour"),
                 mutants.stream()
-                        .filter(m -> m.get("what").getAsString().equals("sends it twice"))
+                        .filter(m -> m.get("what").getAsString().equals("sends the message twice"))
                         .map(m -> m.get("fate").getAsString())
                         .toList());
     }

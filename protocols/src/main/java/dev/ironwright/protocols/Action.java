@@ -2,14 +2,25 @@ package dev.ironwright.protocols;
 
 import java.util.List;
 
-/// One thing a host may do, written as a record whose components are what "there exists" ranges over.
+/// An atomic transition of a protocol, declared as a record nested in the [Protocol] class.
 ///
-/// An action is total and pure: it always answers, with a next state or with [#skip], and the same
-/// arguments always give the same answer. This is IronFleet's always-enabled action. The answer is
-/// computed once per host state (and packet) and remembered, so a step that reads a clock, a file
-/// or a static variable gives wrong results; the workbench looks for such steps and names them.
+/// The record's components are existentially quantified parameters: the checker tries every
+/// combination of their values (see [In]).
 ///
-/// @param <S> the state that the action moves: a host's, or the shared variables'
+/// ```java
+/// record HandOn() implements HostAction<Host> {
+///     public Outcome<Host> step(Host self, Local at) {
+///         if (!self.hasTicket()) return skip("has no ticket");
+///         return to(new Host(false)).send(at.next(), new Pass());
+///     }
+/// }
+/// ```
+///
+/// Like IronFleet's always-enabled actions, `step` must be total: it returns [#skip] if its
+/// guard is false. It must also be pure, because results are cached per host state and packet.
+/// The loader rejects uses of system clocks, files and mutable static fields.
+///
+/// @param <S> the state that the action changes: a host state or the shared variables
 public sealed interface Action<S>
         permits HostAction,
                 Receive,
@@ -19,27 +30,29 @@ public sealed interface Action<S>
                 SharedAction,
                 ReadHosts {
 
-    /// Nothing happens, for this reason; a packet stays where it was. The action is not enabled.
+    /// Returns an outcome that disables the action. The packet, if any, stays in the network.
+    ///
+    /// @param reason shown when a user inspects why the action is disabled
     default Outcome<S> skip(String reason) {
         return new Outcome.Skip<>(reason);
     }
 
-    /// Nothing changes, but a received packet is consumed. The action is enabled, and a stutter.
+    /// Returns a stuttering step: the state is unchanged, but a received packet is consumed.
     default Outcome<S> stay() {
         return new Outcome.Stay<>();
     }
 
-    /// The host moves to this state.
+    /// Returns a transition to the state `next`.
     default Outcome.Move<S> to(S next) {
         return Outcome.to(next);
     }
 
-    /// One of two moves, chosen by nobody: each is explored.
+    /// Returns a nondeterministic choice between two transitions. Both are explored.
     default Outcome<S> oneOf(Outcome.Move<S> one, Outcome.Move<S> other) {
         return new Outcome.OneOf<>(List.of(one, other));
     }
 
-    /// One of several moves, each explored. No move at all means that the action is not enabled.
+    /// Returns a nondeterministic choice among transitions. An empty list disables the action.
     default Outcome<S> oneOf(List<Outcome.Move<S>> moves) {
         return new Outcome.OneOf<>(moves);
     }

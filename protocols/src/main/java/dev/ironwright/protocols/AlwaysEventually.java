@@ -1,6 +1,6 @@
 package dev.ironwright.protocols;
 
-/// Infinitely often: at every moment it is true then or later.
+/// A liveness claim that a condition is true infinitely often (`[]<>P` in TLA+).
 public non-sealed interface AlwaysEventually extends Temporal {
 
     boolean holds();

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols;
 
-/// A host and its state; as a component of a [Claim] it ranges over the hosts of the role `H`.
+/// A host's identifier and state. As a [Claim] component, it ranges over all hosts with the
+/// state type `H`.
 public record At<H>(HostId id, H state) {
 
     @Override

@@ -5,10 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Maximum size of a list or set in a state or message: a number, or the name of a bound or method
-/// of the bounds that is one.
+/// The maximum size of a list or set in a state or message, given as a number or as the name of
+/// a numeric member of the bounds.
 ///
-/// Only induction asks: it looks at every value that a type allows, not only at those reached.
+/// Only inductive invariant checking uses it, to enumerate states that may be unreachable.
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface AtMost {

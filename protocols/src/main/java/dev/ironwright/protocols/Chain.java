@@ -2,25 +2,25 @@ package dev.ironwright.protocols;
 
 import java.util.List;
 
-/// Why something must come: a way to it in links, each with the step that leads to the next.
+/// A liveness claim with its justification: a sequence of conditions (links) that leads to a
+/// goal, as in IronFleet's proofs by the TLA rule WF1.
 ///
-/// It claims that in whatever link a behaviour is, [#reached] is true then or later, and it
-/// says why, as IronFleet's proofs do by the rule WF1. A state that is in several links counts
-/// for the last of them. Of every link it is checked that each step from it stays in it or
-/// goes on, that its helpful step goes on, and that its helpful step can be taken as long as
-/// the link lasts.
+/// It claims that from any link, [#reached] eventually holds. Each link names a fair, helpful
+/// step. The checker verifies that every step stays in the link or advances, that the helpful
+/// step advances, and that it is enabled throughout the link. A state that satisfies several
+/// links belongs to the last of them.
 public non-sealed interface Chain extends Temporal {
 
-    /// The links from the first on: always the same ones, with whether the state is in them.
+    /// Returns the links in order. Only their conditions may depend on the state.
     List<Link> links();
 
-    /// Where the chain ends.
+    /// Returns true if the goal of the chain holds.
     boolean reached();
 
-    /// The next link, to be ended by saying which step helps.
+    /// Starts a link. Complete it by naming the helpful step with a method of [Link.Start].
     ///
-    /// @param name what is true in it, for people
-    /// @param in whether it is true now
+    /// @param name a description of the condition, for reports
+    /// @param in whether the condition holds in the current state
     default Link.Start link(String name, boolean in) {
         return new Link.Start(name, in);
     }

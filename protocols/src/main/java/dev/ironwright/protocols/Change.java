@@ -1,9 +1,9 @@
 package dev.ironwright.protocols;
 
-/// A state before and after a step, for a [StepInvariant]; ranges over the hosts of the role `H`,
-/// or, when `H` is the record of shared or ghost variables, over that one.
+/// A state before and after a step. As a [StepInvariant] component, it ranges over the hosts
+/// with the state type `H`, or refers to the shared or ghost variables of that type.
 ///
-/// @param id the host; `shared0` or `ghost0` for the shared or ghost variables
+/// @param id the host, or `shared0` or `ghost0` for the shared or ghost variables
 public record Change<H>(HostId id, H before, H after) {
 
     @Override

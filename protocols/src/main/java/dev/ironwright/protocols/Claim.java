@@ -1,17 +1,21 @@
 package dev.ironwright.protocols;
 
-/// Something that should be true, written as a record whose components are what "for all" ranges over.
+/// A property of a protocol, such as an invariant, declared as a record nested in the
+/// [Protocol].
 ///
-/// This is IronFleet's quantifier hiding: no loop over the state appears in a claim, and a failure
-/// is the record itself. Components range over:
+/// The record's components are quantified variables (IronFleet's quantifier hiding). The
+/// checker evaluates the claim for every combination of their values, called a *tuple*, and
+/// reports the tuple that violates it. See [Invariant] for an example. A component's type
+/// determines its range:
 ///
-/// - [At]: the hosts of a role with their states · [Packet]: the packets of a type in the network
-/// - [Inbox]: hosts with the packets that lie in the network for them
-/// - [Hosts], [Packets]: all of them at once, for what is said of a quorum
-/// - [Change]: hosts of a role, before and after a step (only in a [StepInvariant])
-/// - the record of shared variables, of ghost variables, or of bounds: the one there is
-/// - the record of a specification's state that a [Refinement] gives
-/// - enums, booleans, host ids, and values named in the bounds, as for an action's parameters.
+/// - [At]: each host of a role, with its state
+/// - [Packet]: each packet of a type in the network
+/// - [Inbox]: each host, with the packets addressed to it
+/// - [Hosts], [Packets], [PacketCopies]: the whole collection, for example to count a quorum
+/// - [Change]: each host of a role before and after a step, in a [StepInvariant]
+/// - the shared variables, ghost variables, [Environment] or bounds: the current value
+/// - a specification's state: the value that a [Refinement] maps the current state to
+/// - enums, booleans, host identifiers and lists in the bounds: each value (see [In])
 public sealed interface Claim
         permits Invariant,
                 Witnessed,

@@ -1,11 +1,11 @@
 package dev.ironwright.protocols;
 
-/// The hosts of a role are programs outside: they ask with one message and are answered by another.
+/// Declares that a role represents external clients of the generated servers.
 ///
-/// Each message has a whole number, which grows by one with every request and comes back with the
-/// answer, and a text.
+/// The request and reply messages each have an integer sequence number and a text payload. The
+/// number increases by one per request and is echoed in the reply.
 ///
-/// @param role the class of their host state
+/// @param role the host state class of the clients
 public record Clients(
         Class<?> role, Class<? extends Message> request, Class<? extends Message> reply)
         implements Assumption {}

@@ -1,8 +1,9 @@
 package dev.ironwright.protocols;
 
-/// What a host's clock shows; the clocks of a [Setup] start at 0 and tick one by one.
+/// A reading of a host's discrete clock, which starts at 0 and advances one tick at a time.
 ///
-/// As a component of an action it is the clock of the host that acts, at the moment of the step.
+/// As an action component, it is the acting host's clock at the time of the step. Clocks are
+/// declared with [Setup#clocks(int)].
 public record Clock(int tick) {
 
     @Override

@@ -2,7 +2,7 @@ package dev.ironwright.protocols;
 
 import java.util.Arrays;
 
-/// A colour of a [Shape]; light and dark windows have their own shade of it.
+/// The colour of a [Shape]. The exact shade depends on the light or dark theme.
 public enum Colour {
     GRAY,
     BLUE,
@@ -14,12 +14,13 @@ public enum Colour {
     YELLOW,
     RED;
 
-    /// The colour of a value, so that equal values look alike: a colour itself; for a constant of an
-    /// enum the colour that is named like it, or else the one at its place; for a number, such as a
-    /// term, the one at that place, where 0 is gray; for a host the one of its number; green for true,
-    /// and gray for false.
+    /// Maps a value to a colour, so that equal values look alike.
     ///
-    /// @throws IllegalArgumentException when it is something else
+    /// An enum constant maps to the colour of the same name, or otherwise by its ordinal.
+    /// Numbers and host indexes cycle through the palette; only the number 0 is gray. True is
+    /// green and false is gray.
+    ///
+    /// @throws IllegalArgumentException if the value has any other type
     public static Colour of(Object value) {
         return switch (value) {
             case Colour colour -> colour;
@@ -33,7 +34,8 @@ public enum Colour {
             case Boolean is -> is ? GREEN : GRAY;
             default ->
                     throw new IllegalArgumentException(
-                            "this has no colour: value=%s wanted=a colour, a number, a boolean, a host or a constant"
+                            ("the value %s has no colour; pass a Colour, a number, a"
+                                            + " boolean, a HostId or an enum constant")
                                     .formatted(value));
         };
     }

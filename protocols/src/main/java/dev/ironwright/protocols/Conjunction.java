@@ -1,6 +1,6 @@
 package dev.ironwright.protocols;
 
-/// A [Invariant] of named parts, all of them true of every tuple in every reachable state.
+/// An [Invariant] made of named conjuncts, so that a violation identifies the one that failed.
 public interface Conjunction extends Invariant, InParts {
 
     @Override

@@ -1,7 +1,7 @@
 package dev.ironwright.protocols;
 
-/// A state constraint, which bounds the search: a state with a tuple for which this is false is
-/// neither counted nor expanded.
+/// A state constraint that bounds the search. A state in which it is false for any combination
+/// of component values is pruned: it is neither counted nor expanded.
 public non-sealed interface Constraint extends Claim {
 
     boolean holds();

@@ -7,21 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What has happened to the hosts and what still may: the part of a state that [Faults] need.
+/// The fault-related part of a global state: crashed hosts, partitions, clocks and remaining
+/// fault budgets. A [Claim] reads it by declaring a component of this type.
 ///
-/// As a component of a [Claim] it is the one there is.
-///
-/// @param left what may still go wrong
+/// @param left the remaining budgets of the [Faults]
 /// @param down the hosts that have crashed and not restarted
-/// @param groups who still hears whom: a host in one or more of them receives only from hosts that are in one
-///     with it, a host in none from all; empty while there is no partition
-/// @param clocks what each host's clock shows; empty when hosts have no clocks
+/// @param groups the current partition, or empty. A host receives only from hosts that share a
+///   group with it, or from all hosts if it is in no group.
+/// @param clocks each host's clock; empty if the setup has no clocks
 public record Environment(
         Budget left, Set<HostId> down, Set<Set<HostId>> groups, Map<HostId, Clock> clocks) {
 
-    /// What may still go wrong, and how often.
+    /// The number of faults of each kind that may still occur.
     ///
-    /// @param crashes by role
+    /// @param crashes the remaining crashes, by role name
     public record Budget(Map<String, Integer> crashes, int drops, int duplicates, int partitions) {
 
         public Budget {
@@ -35,7 +34,7 @@ public record Environment(
         clocks = ImmutableMap.copyOf(clocks);
     }
 
-    /// The environment in which these hosts start.
+    /// Returns the initial environment: all hosts up, no partition, and clocks at 0.
     public static Environment initial(Faults faults, List<HostId> hosts) {
         var crashes = ImmutableMap.<String, Integer>builder();
         faults.crashes().forEach(each -> crashes.put(Setup.Role.nameOf(each.state()), each.most()));
@@ -57,13 +56,13 @@ public record Environment(
         return !down.contains(host);
     }
 
-    /// True when a packet from one to the other can be received as far as partitions go.
+    /// Returns true unless a partition blocks packets from `one` to `other`.
     public boolean connects(HostId one, HostId other) {
         return groups.stream().noneMatch(group -> group.contains(other))
                 || groups.stream().anyMatch(group -> group.contains(other) && group.contains(one));
     }
 
-    /// What the host's clock shows; 0 when it has none.
+    /// Returns the host's clock, or tick 0 if it has none.
     public Clock clock(HostId host) {
         return clocks.getOrDefault(host, new Clock(0));
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.protocols;
 
-/// Stability: true from some moment on, for ever.
+/// A liveness claim that a condition eventually becomes true and stays true (`<>[]P` in TLA+).
 public non-sealed interface EventuallyAlways extends Temporal {
 
     boolean holds();

@@ -4,24 +4,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/// What is taken for granted about steps being taken, without which nothing has to happen at
-/// all.
+/// A fairness assumption for liveness checking. Without one, a behaviour may stutter forever.
 ///
-/// A step that changes nothing is none: it neither counts as taken nor makes an action
-/// enabled. An action is fair in each host by itself, as IronFleet's schedulers are, whatever
-/// its parameters.
+/// A step that changes nothing counts neither as taken nor as enabled. As in IronFleet's
+/// schedulers, fairness of an action applies to each host separately, but not to each parameter
+/// value.
 public sealed interface Fairness extends Assumption {
 
-    /// An action that is enabled from some moment on is taken.
+    /// Weak fairness: an action that stays enabled is eventually taken.
     record Weak(Class<? extends Action<?>> action) implements Fairness {}
 
-    /// An action that is enabled again and again is taken again and again.
+    /// Strong fairness: an action that is enabled infinitely often is taken infinitely often.
     record Strong(Class<? extends Action<?>> action) implements Fairness {}
 
-    /// One or the other of these actions is taken when they are enabled from some moment on, or, when
-    /// strong, again and again; in some states only, if it says in which.
+    /// Weak or strong fairness of a disjunction of actions, optionally restricted by a
+    /// condition.
     ///
-    /// @param when asked of an action and of the state that it moves
+    /// @param when a predicate over the action and the state that it changes
     record OneOf(
             List<Class<? extends Action<?>>> actions,
             boolean strong,
@@ -32,7 +31,7 @@ public sealed interface Fairness extends Assumption {
             actions = List.copyOf(actions);
         }
 
-        /// An action where this is true of it and of the state that it moves.
+        /// Returns fairness for the steps of `action` that satisfy `when`.
         @SuppressWarnings("unchecked") // it is asked of this action alone, which moves such a state
         static <S, A extends Action<S>> OneOf when(
                 Class<A> action, BiPredicate<A, S> when, boolean strong) {
@@ -41,17 +40,18 @@ public sealed interface Fairness extends Assumption {
             return new OneOf(List.of(action), strong, Optional.of(asked));
         }
 
-        /// True of an action that counts, in a state in which it does.
+        /// Returns true if this assumption covers the action in the state `self`.
         public boolean includes(Action<?> action, Object self) {
             return actions.contains(action.getClass())
                     && when.map(it -> it.test(action, self)).orElse(true);
         }
     }
 
-    /// A packet that can be received again and again is received again and again.
+    /// Fair delivery: a packet that can be received infinitely often is received infinitely
+    /// often.
     record Delivery() implements Fairness {}
 
-    /// A clock that can tick again and again ticks again and again: time goes on.
+    /// Fair clocks: a clock that can tick infinitely often does so.
     record Clocks() implements Fairness {}
 
     /// Every crashed host eventually restarts.
@@ -60,6 +60,6 @@ public sealed interface Fairness extends Assumption {
     /// Every partition eventually heals.
     record Healing() implements Fairness {}
 
-    /// Every host tries all its actions in turn, so that each of them is weakly fair.
+    /// Round-robin scheduling, which makes every action of every host weakly fair.
     record RoundRobin() implements Fairness {}
 }

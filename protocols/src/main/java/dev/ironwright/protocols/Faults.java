@@ -14,14 +14,18 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// What may go wrong, and how often in one execution; immutable, each method gives a new one.
+/// An immutable fault model: the maximum number of faults of each kind in one execution. A
+/// budget of 0 disables that kind.
 ///
-/// A budget of 0 is no fault at all: the model is explored as if it did not say it.
+/// ```java
+/// Setup faulty = setup.faults(
+///         new Faults().crashes(Voter.class, 1, Voter::afterCrash).drops(2));
+/// ```
 ///
-/// @param drops how many packets may be lost over a network that loses none by itself
-/// @param duplicates how many packets may be doubled over a network whose delivery consumes
-/// @param partitions how often hosts may stop to hear each other
-/// @param kinds which partitions there are
+/// @param drops the number of packets that an otherwise reliable network may lose
+/// @param duplicates the number of packets that a non-duplicating network may duplicate
+/// @param partitions the number of network partitions
+/// @param kinds the allowed kinds of partition
 public record Faults(
         List<Crashes<?>> crashes,
         int drops,
@@ -31,23 +35,23 @@ public record Faults(
         Set<Partition> kinds)
         implements Assumption {
 
-    /// Who receives nothing from whom.
+    /// The kinds of network partition.
     public enum Partition {
         /// Two groups receive nothing from each other.
         COMPLETE,
 
-        /// The same, but some hosts are in touch with both groups.
+        /// Two groups cannot communicate directly, but some hosts can reach both.
         PARTIAL,
 
         /// One group receives nothing from the others, which still receive from it.
         ONE_WAY
     }
 
-    /// How often hosts of a role may crash, and what survives it.
+    /// The crash budget of a role, and the state that survives a crash.
     ///
-    /// @param survives the state after a crash: what is volatile is as it was at the start
+    /// @param survives maps a host state to the state after a crash, with volatile fields reset
     /// @param choices all possible states after a crash, if there are several; `survives` then
-    ///     returns the first
+    ///   returns the first
     public record Crashes<H>(
             Class<H> state,
             int most,
@@ -65,16 +69,18 @@ public record Faults(
                     choices.isPresent()
                             ? choices.get().apply(before).stream()
                             : Stream.of(survives.apply(before));
-            return all.map(it -> Objects.requireNonNull(it, "what survives is null"))
+            return all.map(it ->
+                            Objects.requireNonNull(
+                                    it, "the state after a crash is null; return a host state"))
                     .distinct()
                     .toList();
         }
     }
 
-    /// Clocks, one for each host.
+    /// The limits of the per-host clocks.
     ///
-    /// @param last what they show at most
-    /// @param skew how far two of them may be apart at most
+    /// @param last the maximum tick
+    /// @param skew the maximum difference between two clocks
     public record Clocks(int last, int skew) {}
 
     public Faults {
@@ -88,7 +94,7 @@ public record Faults(
         clocks.ifPresent(each -> notNegative("skew", each.skew));
     }
 
-    /// With complete partitions.
+    /// Creates a fault model whose partitions are all complete.
     public Faults(
             List<Crashes<?>> crashes,
             int drops,
@@ -101,17 +107,18 @@ public record Faults(
     private static void notNegative(String name, int value) {
         if (value < 0) {
             throw new IllegalArgumentException(
-                    "a budget is not negative: %s=%d".formatted(name, value));
+                    "the fault setting %s is %d; use 0 or more".formatted(name, value));
         }
     }
 
-    /// Nothing goes wrong.
+    /// Creates a fault model without faults.
     public Faults() {
         this(List.of(), 0, 0, 0, Optional.empty());
     }
 
-    /// Hosts of this role may crash, so often in all. Until it restarts a crashed host takes no step
-    /// and the packets to it wait; its state is from the crash on what survives of it.
+    /// Allows `most` crashes in total among the hosts of a role. A crash applies `survives` to
+    /// the host's state. Until it restarts, the host takes no steps and its packets stay in
+    /// flight.
     public <H> Faults crashes(Class<H> state, int most, UnaryOperator<H> survives) {
         return adding(new Crashes<>(state, most, survives));
     }
@@ -130,27 +137,26 @@ public record Faults(
         return new Faults(all, drops, duplicates, partitions, clocks, kinds);
     }
 
-    /// So many packets may be lost. Where the network loses or keeps everything this says nothing.
+    /// Allows `most` lost packets. Has no effect on lossy or duplicating networks.
     public Faults drops(int most) {
         RepeatedSettings.replaces(most < drops, "drops");
         return new Faults(crashes, most, duplicates, partitions, clocks, kinds);
     }
 
-    /// So many packets may be doubled. Where the network keeps everything this says nothing.
+    /// Allows `most` duplicated packets. Has no effect on the duplicating network.
     public Faults duplicates(int most) {
         RepeatedSettings.replaces(most < duplicates, "duplicates");
         return new Faults(crashes, drops, most, partitions, clocks, kinds);
     }
 
-    /// So often the hosts may fall into any two groups. Until that heals no packet is received across:
-    /// it waits or, where delivery consumes, is lost.
+    /// Allows `most` partitions into any two groups. Until a partition heals, packets between
+    /// the groups are delayed or, on a non-duplicating network, may be lost.
     public Faults partitions(int most) {
         return partitions(most, Partition.COMPLETE);
     }
 
-    /// So often there may be a partition of one of these kinds, whoever is in it.
-    ///
-    /// A second call with other kinds adds them, and all kinds share the larger budget.
+    /// Allows `most` partitions of the given kinds. A second call with other kinds adds them,
+    /// and all kinds share the larger budget.
     public Faults partitions(int most, Partition first, Partition... more) {
         return partitions(most, EnumSet.of(first, more));
     }
@@ -205,7 +211,7 @@ public record Faults(
         return new Faults(crashes, drops, duplicates, partitions, Optional.of(all), kinds);
     }
 
-    /// True when something may happen that no host does.
+    /// Returns true if any fault or clock tick can occur.
     public boolean happen() {
         return crashes.stream().anyMatch(each -> each.most > 0)
                 || drops + duplicates + partitions > 0

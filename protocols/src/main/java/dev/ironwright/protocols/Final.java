@@ -1,9 +1,9 @@
 package dev.ironwright.protocols;
 
-/// Terminal states: where it is right that nothing more can happen, so that it is no deadlock.
+/// Identifies valid terminal states, which are not reported as deadlocks.
 ///
-/// A state is final when some `Final` record of the protocol holds for all of its tuples. One
-/// without components that returns true says that the protocol may stop anywhere.
+/// A state is terminal if at least one `Final` record holds for all combinations of its
+/// component values. A record without components that returns true disables deadlock detection.
 public non-sealed interface Final extends Claim {
 
     boolean holds();

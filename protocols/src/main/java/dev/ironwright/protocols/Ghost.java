@@ -3,27 +3,29 @@ package dev.ironwright.protocols;
 import java.util.List;
 import java.util.Optional;
 
-/// Ghost variables: a record that watches the steps of hosts and that only claims read.
+/// Ghost (history) variables: a record that observes the hosts' steps and that only claims can
+/// read.
 ///
-/// Actions cannot see it and generated code leaves it out. A history of operations is one.
+/// Actions cannot access it, and generated code omits it. Declare it with [Setup#ghost(Ghost)].
 ///
-/// @param <G> the record itself
+/// @param <G> the implementing record
 public interface Ghost<G extends Ghost<G>> {
 
-    /// The ghost variables after this step. Pure; returns `this` when nothing of note happened.
+    /// Returns the ghost variables after a step, or `this` if they are unchanged. Must be pure.
     G after(HostStep step);
 
-    /// False for steps at which these variables do not look: they stay as they are, whatever they are,
-    /// and [#after] is not asked. The less they look at, the more steps of different hosts can be
-    /// taken in one order for all. Asked of the variables as they begin.
+    /// Returns false for steps that never change these variables; [#after] is then not called.
+    ///
+    /// Ignoring more steps makes partial-order reduction more effective. This method is always
+    /// called on the initial value.
     default boolean sees(HostStep step) {
         return true;
     }
 
-    /// A step as an observer sees it.
+    /// A step of a host, as observed by ghost variables.
     ///
-    /// @param received the packet that was received, when there was one
-    /// @param sent the packets that were sent, in order
+    /// @param received the packet received, if any
+    /// @param sent the packets sent, in order
     record HostStep(
             HostId host, Action<?> action, Optional<Packet<?>> received, List<Packet<?>> sent) {
 

@@ -4,10 +4,10 @@ import static java.util.Comparator.comparing;
 
 import java.util.Comparator;
 
-/// The name of a host: its role's short name and its place in the role, printed `acceptor2`.
+/// Identifies a host (a process or node) by its role and index, printed as in `acceptor2`.
 ///
-/// @param role the role, the host state's class name with a small first letter
-/// @param index the host's place in its role, from 0
+/// @param role the name of the host state class, with a lowercase first letter
+/// @param index the 0-based index within the role
 public record HostId(String role, int index) implements Comparable<HostId> {
 
     private static final Comparator<HostId> BY_ROLE_AND_INDEX =

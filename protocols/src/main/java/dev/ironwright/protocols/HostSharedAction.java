@@ -1,13 +1,12 @@
 package dev.ironwright.protocols;
 
-/// An action of one host that also reads, and may write, the shared variables.
+/// An action of one host that reads, and may write, the shared variables. Use it for
+/// shared-memory algorithms: `to(next).write(newShared)` updates both atomically.
 ///
-/// For textbook models without messages: `to(next).write(shared)`.
-///
-/// @param <H> the host state of the role that acts
+/// @param <H> the state type of the acting host
 /// @param <S> the record of shared variables
 public non-sealed interface HostSharedAction<H, S> extends Action<H> {
 
-    /// What the host `at` does in state `self` when the shared variables are `shared`.
+    /// Returns the outcome for the host `at`, given its state and the shared variables.
     Outcome<H> step(H self, S shared, Local at);
 }

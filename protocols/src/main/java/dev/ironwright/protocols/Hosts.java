@@ -4,9 +4,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// All hosts of the role `H` at once, for a [Claim] that is about how many of them, not about one.
+/// All hosts with the state type `H`, for a [Claim] that needs them together, as in counting a
+/// quorum.
 ///
-/// @param all in the order of the setup
+/// @param all the hosts, in index order
 public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
 
     public Hosts {
@@ -26,16 +27,16 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
         return all.stream().map(At::state);
     }
 
-    /// The state of a host.
+    /// Returns the state of a host.
     ///
-    /// @throws IllegalArgumentException when it is not of this role
+    /// @throws IllegalArgumentException if the host is not in this role
     public H state(HostId host) {
         return all.stream()
                 .filter(at -> at.id().equals(host))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "no such host: wanted=%s available=%s"
+                                "the host %s is not in this role; use one of %s"
                                         .formatted(host, all.stream().map(At::id).toList())))
                 .state();
     }

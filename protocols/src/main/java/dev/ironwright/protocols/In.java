@@ -5,11 +5,18 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// The name of the domain of a parameter: a method of the bounds, or a role for a [HostId].
+/// Names the domain of a parameter: a method of the bounds that returns its values, or a role
+/// for a [HostId]. The default is the parameter's name or its plural.
 ///
-/// Without it the domain is the one named like the parameter, or like its plural. On a component of a
-/// state or message it says the same to induction; on a collection it is about the elements, unless
-/// what the bounds give are whole collections.
+/// ```java
+/// record Bounds(@Default("1,2") List<Integer> data) {}
+///
+/// record Write(@In("data") int value) implements HostAction<Primary> { ... }
+/// ```
+///
+/// On a component of a state or message, it gives the domain for inductive invariant checking.
+/// On a collection, it applies to the elements, unless the domain itself consists of
+/// collections.
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface In {

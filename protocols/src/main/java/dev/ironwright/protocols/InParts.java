@@ -4,26 +4,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// A claim that says several things, each by a name: see [Conjunction] and [StepConjunction].
+/// A claim made of named conjuncts; see [Conjunction] and [StepConjunction].
 ///
-/// A failure tells which of them are false. A part with a premise that is never true says nothing,
-/// which is told too.
+/// Reports name the conjuncts that fail, and those that are vacuous because their premise never
+/// holds.
 public interface InParts {
 
-    /// What it says; all of it must be true.
+    /// Returns the conjuncts, all of which must hold.
     List<Part> parts();
 
-    /// This is true.
+    /// Creates a conjunct.
     default Part part(String name, boolean holds) {
         return part(name, () -> holds);
     }
 
-    /// This is true; asked only when every part before it is.
+    /// Creates a conjunct that is evaluated only if all earlier ones hold.
     default Part part(String name, BooleanSupplier holds) {
         return new Part(name, Optional.empty(), holds);
     }
 
-    /// Where the premise is true, so is the conclusion.
+    /// Creates an implication. The conclusion is evaluated only if the premise is true.
     default Part implies(String name, boolean premise, BooleanSupplier conclusion) {
         return new Part(name, Optional.of(() -> premise), conclusion);
     }

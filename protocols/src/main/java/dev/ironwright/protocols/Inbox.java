@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The packets of type `M` that lie in the network for one host.
+/// The packets of type `M` in the network that are addressed to one host.
 ///
-/// As a component of a [Claim] it ranges over hosts. Packets come in a fixed order: by source, and
-/// from one source in the order sent where the network keeps it, else in an order that means nothing.
+/// As a [Claim] component, it ranges over all hosts. Packets are sorted by source, and then in
+/// send order on an ordered network, or otherwise in an arbitrary but fixed order.
 ///
-/// @param host the host they were sent to
+/// @param host the destination
 public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         implements Iterable<Packet<M>> {
 
@@ -43,7 +43,7 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         return packets.isEmpty();
     }
 
-    /// The hosts that sent a message like this: what a quorum is counted by.
+    /// Returns the distinct senders of matching messages, for example to count a quorum.
     public Set<HostId> sources(Predicate<? super M> like) {
         var sources = new TreeSet<HostId>();
         packets.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));

@@ -1,11 +1,19 @@
 package dev.ironwright.protocols;
 
-/// Response (leads-to): whenever [#from] is true, [#to] is true then or later.
+/// A liveness claim that whenever [#from] holds, [#to] holds then or later (`P ~> Q` in TLA+).
+///
+/// ```java
+/// record NoStarvation(At<Host> host) implements LeadsTo {
+///     public boolean from() { return host.state().waiting(); }
+///     public boolean to() { return host.state().hasTicket(); }
+/// }
+/// ```
 public non-sealed interface LeadsTo extends Temporal {
 
-    /// Where it begins; never true while a packet of the tuple is not in the network.
+    /// The triggering condition. It counts as false while a [Packet] component is not in the
+    /// network.
     boolean from();
 
-    /// What must come.
+    /// The condition that must eventually follow.
     boolean to();
 }

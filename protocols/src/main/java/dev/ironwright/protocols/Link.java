@@ -2,47 +2,46 @@ package dev.ironwright.protocols;
 
 import java.util.Optional;
 
-/// A link of a [Chain].
+/// One stage of a liveness [Chain]: a condition, and the helpful step that makes progress from
+/// it.
 ///
-/// @param name what is true in it, for people
-/// @param in whether it is true now
-/// @param helper the step that leads on
+/// @param name a description of the condition, for reports
+/// @param in whether the condition holds in the current state
 public record Link(String name, boolean in, Helper helper) {
 
-    /// The step that leads on from a link; the [Setup] must say that it is fair.
+    /// The helpful step that makes progress from a link. The [Setup] must declare it fair.
     public sealed interface Helper {
 
-        /// An action of this host, with any parameters; of nobody, for an action of the shared
-        /// variables.
+        /// Progress by an action, with any parameters. The host is empty for a [SharedAction].
         record Act(Class<? extends Action<?>> action, Optional<HostId> host) implements Helper {}
 
-        /// The receipt of this packet.
+        /// Progress by the delivery of a packet.
         record Deliver(Packet<?> packet) implements Helper {}
 
-        /// Time: the link is left before the clock of this host has ticked more than so often.
+        /// Progress by time: the link is left within `ticks` ticks of a host's clock.
         record Pass(int ticks, HostId clock) implements Helper {}
     }
 
-    /// A link of which it is still to be said what helps.
+    /// A builder for a link whose helpful step has not been specified yet.
     public record Start(String name, boolean in) {
 
-        /// This host helps by this action.
+        /// Completes the link with an action of the given host.
         public Link by(Class<? extends Action<?>> action, HostId host) {
             return new Link(name, in, new Helper.Act(action, Optional.of(host)));
         }
 
-        /// This action of the shared variables helps.
+        /// Completes the link with an action on the shared variables.
         public Link by(Class<? extends Action<?>> action) {
             return new Link(name, in, new Helper.Act(action, Optional.empty()));
         }
 
-        /// It helps that this packet is received.
+        /// Completes the link with the delivery of a packet.
         public Link byDelivery(Packet<?> packet) {
             return new Link(name, in, new Helper.Deliver(packet));
         }
 
-        /// It helps that time goes on: this host's clock ticks at most so often from when a
-        /// behaviour comes into the link until it leaves it.
+        /// Completes the link with a time limit: the host's clock ticks at most `ticks` times
+        /// between entering and leaving the link.
         public Link within(int ticks, HostId clock) {
             return new Link(name, in, new Helper.Pass(ticks, clock));
         }

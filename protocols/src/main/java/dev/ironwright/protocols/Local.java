@@ -2,23 +2,24 @@ package dev.ironwright.protocols;
 
 import java.util.List;
 
-/// What a host knows without being told: who it is and who else there is.
+/// The static configuration visible to an action: the acting host's identity and the list of
+/// all hosts.
 public interface Local {
 
-    /// The host that acts.
+    /// Returns the acting host.
     HostId self();
 
-    /// All hosts, role by role in the order of the [Setup].
+    /// Returns all hosts, grouped by role in [Setup] order.
     List<HostId> hosts();
 
-    /// The hosts of the role with this host state.
+    /// Returns the hosts with the given state class.
     ///
-    /// @throws IllegalArgumentException when no role has that state
+    /// @throws IllegalArgumentException if there is no such role
     List<HostId> hosts(Class<?> role);
 
-    /// The only host of the role with this host state.
+    /// Returns the only host with the given state class.
     ///
-    /// @throws NotOneHostException when it has none, or several
+    /// @throws NotOneHostException if the role does not have exactly one host
     default HostId host(Class<?> role) {
         var all = hosts(role);
         if (all.size() != 1) {
@@ -30,7 +31,7 @@ public interface Local {
     /// The hosts of the acting host's own role.
     List<HostId> role();
 
-    /// The place of the acting host in its role, from 0.
+    /// Returns the 0-based index of the acting host within its role.
     default int index() {
         return self().index();
     }
@@ -40,7 +41,7 @@ public interface Local {
         return role().stream().filter(host -> !host.equals(self())).toList();
     }
 
-    /// The neighbour on the ring of the acting host's role; the last one's neighbour is the first.
+    /// Returns the next host of the same role, wrapping around from the last to the first.
     default HostId next() {
         return role().get((index() + 1) % role().size());
     }

@@ -1,4 +1,5 @@
 package dev.ironwright.protocols;
 
-/// Marks what travels in packets: records, usually under one sealed interface per protocol.
+/// Marks an immutable record that hosts can send to each other in a [Packet]. A protocol's
+/// messages usually share one sealed interface.
 public interface Message {}

@@ -2,16 +2,17 @@ package dev.ironwright.protocols;
 
 import java.util.Locale;
 
-/// Network semantics: how packets travel. Sources cannot be forged in any of them.
+/// The delivery guarantees of the modelled network. No network corrupts packets or forges
+/// senders.
 public enum Network {
-    /// IronFleet's: the set of all packets ever sent, which never shrinks. Receiving tests
-    /// membership, so loss, duplication, delay and reordering come for free.
+    /// The default, as in IronFleet: the set of all packets ever sent. Delivery does not remove
+    /// a packet, which models loss, duplication, delay and reordering.
     UNORDERED_DUPLICATING(false, false),
-    /// A multiset; delivery consumes.
+    /// Packets may be reordered, but are neither lost nor duplicated.
     UNORDERED(true, false),
-    /// A multiset; delivery consumes, and packets may be dropped.
+    /// Packets may be reordered or lost, but are not duplicated.
     UNORDERED_LOSSY(true, true),
-    /// First in, first out for each pair of hosts; delivery consumes.
+    /// A reliable FIFO channel for each sender and receiver.
     ORDERED(true, false),
     /// First in, first out for each pair of hosts; any packet may be dropped.
     ORDERED_LOSSY(true, true);
@@ -24,7 +25,7 @@ public enum Network {
         this.loses = loses;
     }
 
-    /// True when a delivered packet is gone.
+    /// Returns true if delivery removes the packet from the network.
     public boolean consumes() {
         return consumes;
     }

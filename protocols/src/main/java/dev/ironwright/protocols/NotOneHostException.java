@@ -2,7 +2,7 @@ package dev.ironwright.protocols;
 
 import java.util.List;
 
-/// A role was asked for its only host and has none, or several.
+/// Thrown by [Local#host] when the role does not have exactly one host.
 public final class NotOneHostException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
@@ -11,17 +11,18 @@ public final class NotOneHostException extends IllegalArgumentException {
 
     NotOneHostException(Class<?> role, List<HostId> hosts) {
         super(
-                "at.host(%1$s.class) is the only host of a role: role=%1$s hosts=%2$s"
+                ("at.host(%1$s.class) requires exactly one host, but the role %1$s has"
+                                + " the hosts %2$s")
                         .formatted(role.getSimpleName(), hosts));
         this.none = hosts.isEmpty();
     }
 
-    /// How this usually comes about and what to do.
+    /// Returns the likely cause and its remedy.
     public String usualCause() {
         return none
-                ? "A bound gives this role 0 hosts: start one, or guard with"
-                        + " `at.hosts(…).isEmpty()`."
-                : "The role has grown: choose one, as by `at.hosts(…).getFirst()`, broadcast to"
-                        + " `at.hosts(…)`, or let a HostId that is a parameter range over them.";
+                ? "The bounds give this role no hosts. Add one, or check"
+                        + " `at.hosts(…).isEmpty()` first."
+                : "Choose one host with `at.hosts(…).getFirst()`, broadcast to"
+                        + " `at.hosts(…)`, or add a HostId parameter to the action.";
     }
 }

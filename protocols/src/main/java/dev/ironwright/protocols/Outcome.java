@@ -4,22 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one step answers. Built by [Action]'s methods, read by the workbench.
+/// The result of evaluating an action: disabled, a stuttering step, or one or more transitions.
+/// Create outcomes with the methods of [Action].
 ///
-/// @param <S> the state that moves
+/// @param <S> the state that the action changes
 public sealed interface Outcome<S> {
 
-    /// The action is not enabled, for this reason.
+    /// The outcome of a disabled action, with the reason.
     record Skip<S>(String reason) implements Outcome<S> {}
 
-    /// Nothing changes; a received packet is consumed.
+    /// A stuttering step: the state is unchanged, but a received packet is consumed.
     record Stay<S>() implements Outcome<S> {}
 
-    /// A next state, what is sent, and what is written to the shared variables or to another host.
+    /// A transition to a next state, which may also send messages and write shared state. It is
+    /// immutable: each builder method returns a copy.
     ///
-    /// @param sent in the order sent
-    /// @param shared the shared variables, or the other host of a [PairAction], after the step when it
-    ///     writes them
+    /// @param sent the messages, in send order
+    /// @param shared the new value, if any, of the shared variables or of the other host in a
+    ///   [PairAction]
     record Move<S>(S next, List<Send> sent, Optional<Object> shared) implements Outcome<S> {
 
         public Move {
@@ -38,7 +40,7 @@ public sealed interface Outcome<S> {
             return new Move<>(next, all, shared);
         }
 
-        /// Also sends all of these, in order: cheaper than one after the other.
+        /// Also sends these messages, in order. This is faster than repeated calls to [#send].
         public Move<S> sendAll(List<Send> messages) {
             if (sent.isEmpty()) {
                 return new Move<>(next, messages, shared);
@@ -48,13 +50,13 @@ public sealed interface Outcome<S> {
             return new Move<>(next, all, shared);
         }
 
-        /// Also gives this value to the shared variables, or to the other host of a [PairAction].
+        /// Also sets the shared variables, or the state of the other host in a [PairAction].
         public Move<S> write(Object newShared) {
             return new Move<>(next, sent, Optional.of(newShared));
         }
     }
 
-    /// Any one of these.
+    /// A nondeterministic choice among transitions.
     record OneOf<S>(List<Move<S>> moves) implements Outcome<S> {
 
         public OneOf {
@@ -62,15 +64,15 @@ public sealed interface Outcome<S> {
         }
     }
 
-    /// A message and where it goes.
+    /// An outgoing message and its destination.
     record Send(HostId to, Message message) {}
 
-    /// The state moves to `next`; nothing is sent yet.
+    /// Returns a transition to `next` that sends no messages.
     static <S> Move<S> to(S next) {
         return new Move<>(next, List.of(), Optional.empty());
     }
 
-    /// One of several.
+    /// Returns a nondeterministic choice among transitions.
     static <S> Outcome<S> oneOf(List<Move<S>> moves) {
         return new OneOf<>(moves);
     }

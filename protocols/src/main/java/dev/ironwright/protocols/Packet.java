@@ -1,11 +1,9 @@
 package dev.ironwright.protocols;
 
-/// A message on its way, or, over a network that keeps everything, a message once sent.
+/// A message with its sender and destination. Senders cannot be forged.
 ///
-/// As a component of a [Claim] it ranges over the packets of type `M` in the network.
-///
-/// @param source who sent it; sources cannot be forged
-/// @param destination whom it was sent to
+/// As a [Claim] component, it ranges over the packets of type `M` in flight or, on the
+/// duplicating network, over all that were ever sent.
 public record Packet<M extends Message>(HostId source, HostId destination, M message) {
 
     @Override

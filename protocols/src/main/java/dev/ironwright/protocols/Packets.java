@@ -41,7 +41,7 @@ public record Packets<M extends Message>(List<Packet<M>> all) implements Iterabl
         return all.isEmpty();
     }
 
-    /// The hosts that sent a message like this: what a quorum is counted by.
+    /// Returns the distinct senders of matching messages, for example to count a quorum.
     public Set<HostId> sources(Predicate<? super M> like) {
         var sources = new TreeSet<HostId>();
         all.stream().filter(p -> like.test(p.message())).forEach(p -> sources.add(p.source()));

@@ -1,15 +1,15 @@
 package dev.ironwright.protocols;
 
-/// A rendezvous: one host acts together with another, whose state it reads and may change.
+/// A rendezvous: an atomic action of two hosts, such as a synchronous call or a merge of
+/// replicas.
 ///
-/// For what happens at once in a model although hosts are apart: a synchronous call, a merge of two
-/// replicas, two processes that meet. `to(next).write(other)` moves both hosts. The action is tried with
-/// every other host whose state is an `O`.
+/// The checker tries it with every other host of state type `O`. `to(next).write(other)`
+/// updates both hosts.
 ///
-/// @param <H> the host state of the role that acts
-/// @param <O> the host state of the role that takes part
+/// @param <H> the state type of the acting host
+/// @param <O> the state type of the other host
 public non-sealed interface PairAction<H, O> extends Action<H> {
 
-    /// What the host `at` does in state `self` together with `other`.
+    /// Returns the outcome for the host `at` in the state `self`, paired with `other`.
     Outcome<H> step(H self, At<O> other, Local at);
 }

@@ -3,19 +3,19 @@ package dev.ironwright.protocols;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// A named part of a claim: a sentence, or "if this, then that".
+/// A named conjunct of a claim: a condition or an implication.
 ///
-/// @param name what it says, in a few words; no two parts of a claim have one name
-/// @param premise what it is said under; without one it is said always
-/// @param conclusion what is true, where the premise is; not asked elsewhere
+/// @param name a short description, unique within the claim
+/// @param premise the premise of an implication; empty for an unconditional conjunct
+/// @param conclusion evaluated only if the premise is absent or true
 public record Part(String name, Optional<BooleanSupplier> premise, BooleanSupplier conclusion) {
 
-    /// True when something is said here.
+    /// Returns true if the premise is absent or true.
     public boolean applies() {
         return premise.isEmpty() || premise.get().getAsBoolean();
     }
 
-    /// True unless it applies and is false.
+    /// Returns true if the premise is false or the conclusion is true.
     public boolean holds() {
         return !applies() || conclusion.getAsBoolean();
     }

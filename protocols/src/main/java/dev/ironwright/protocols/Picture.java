@@ -2,53 +2,58 @@ package dev.ironwright.protocols;
 
 import java.util.List;
 
-/// A part of the picture of a state, written as a record whose components range over the state as
-/// those of a [Claim] do.
+/// A custom visualization of part of a state, declared as a record whose components range over
+/// the state like those of a [Claim].
 ///
-/// The first component says what it is a picture of: with [At] of a host, with [Packet] of a packet,
-/// which is drawn on its way from host to host, with anything else of a value. It is drawn where
-/// somebody looks at a state. No search asks it, and generated code leaves it out.
+/// ```java
+/// record HostPicture(At<Host> host) implements Picture {
+///     public Shape shape() { return circle(host.id()).colour(host.state().hasTicket()); }
+/// }
+/// ```
+///
+/// The first component is the subject: a host for [At], a packet drawn between its hosts for
+/// [Packet], or otherwise a value. Pictures affect neither the search nor generated code.
 public interface Picture {
 
-    /// How this looks in the state; [#nothing] where it is not to be seen.
+    /// Returns the shape to draw, or [#nothing] to hide the subject in this state.
     Shape shape();
 
-    /// Nothing is drawn here.
+    /// Returns an invisible shape.
     default Shape nothing() {
         return Shape.of(Shape.Form.NOTHING, "", List.of());
     }
 
-    /// Text alone.
+    /// Returns a label without a border.
     default Shape text(Object label) {
         return Shape.of(Shape.Form.TEXT, label, List.of());
     }
 
-    /// A rectangle around a text.
+    /// Returns a labelled rectangle.
     default Shape box(Object label) {
         return Shape.of(Shape.Form.BOX, label, List.of());
     }
 
-    /// A circle around a text.
+    /// Returns a labelled circle.
     default Shape circle(Object label) {
         return Shape.of(Shape.Form.CIRCLE, label, List.of());
     }
 
-    /// Shapes side by side. With a colour, there is a frame around them.
+    /// Arranges shapes horizontally. A coloured row has a frame.
     default Shape row(Shape... parts) {
         return row(List.of(parts));
     }
 
-    /// The same for any number of them, such as the entries of a log.
+    /// Arranges a list of shapes horizontally, such as the entries of a log.
     default Shape row(List<Shape> parts) {
         return Shape.of(Shape.Form.ROW, "", parts);
     }
 
-    /// Shapes one below the other. With a colour, there is a frame around them.
+    /// Arranges shapes vertically. A coloured column has a frame.
     default Shape column(Shape... parts) {
         return column(List.of(parts));
     }
 
-    /// The same for any number of them.
+    /// Arranges a list of shapes vertically.
     default Shape column(List<Shape> parts) {
         return Shape.of(Shape.Form.COLUMN, "", parts);
     }

@@ -2,10 +2,11 @@ package dev.ironwright.protocols;
 
 import java.util.Set;
 
-/// The hosts of some roles are programs outside, which talk to the others in conversations.
+/// Declares that some roles represent external clients, which use a [Conversation] to
+/// communicate with the generated servers.
 ///
-/// @param conversation what such a program is
-/// @param roles the classes of their host states
+/// @param conversation the client implementation
+/// @param roles the host state classes of the clients
 public record Programs(Class<? extends Conversation<?>> conversation, Set<Class<?>> roles)
         implements Assumption {
 

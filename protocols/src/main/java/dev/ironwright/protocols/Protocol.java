@@ -1,20 +1,32 @@
 package dev.ironwright.protocols;
 
-/// A distributed protocol: one class whose nested records say everything.
+/// A model of a distributed protocol: a class whose nested records declare its states,
+/// messages, actions and claims.
 ///
-/// Nested records are found by what they implement, never registered: an [Action] is one thing a
-/// host may do, a [Claim] is something that should be true, a [Message] travels in packets. The
-/// record `B` holds the bounds of an exploration; its components carry a [Default] each.
+/// ```java
+/// public final class Ticket implements Protocol<Ticket.Bounds> {
+///     record Bounds(@Default("3") int hosts) {}
+///     record Host(boolean hasTicket) {}
+///     record Pass() implements Message {}
 ///
-/// A protocol may be spread over files: records nested in an interface that the class implements are
-/// nested in the class.
+///     public Setup setup(Bounds bounds) {
+///         return new Setup()
+///                 .hosts(Host.class, bounds.hosts(),
+///                         at -> Outcome.to(new Host(at.index() == 0)))
+///                 .over(Network.UNORDERED);
+///     }
+/// }
+/// ```
 ///
-/// Implementations need a public or package-private constructor without parameters and hold no
-/// state of their own.
+/// [Action], [Receive] and [Invariant] continue this example. Nested records are discovered by
+/// the interfaces that they implement and need no registration. To split a protocol across
+/// files, nest records in interfaces that the class implements.
 ///
-/// @param <B> the record of bounds
+/// The class needs a public or package-private no-argument constructor, and no mutable state.
+///
+/// @param <B> the record of bounds: constants that make the model finite, each with a [Default]
 public interface Protocol<B extends Record> {
 
-    /// The hosts, the network and the initial states within these bounds.
+    /// Returns the hosts, network and initial states for the given bounds.
     Setup setup(B bounds);
 }

@@ -1,6 +1,8 @@
 package dev.ironwright.protocols;
 
-/// A goal: true of some tuple in some reachable state. A protocol that does nothing fails it.
+/// A reachability goal: it must hold in at least one reachable state, for at least one
+/// combination of component values. Goals detect models that are safe only because they do
+/// nothing.
 public non-sealed interface Reachable extends Claim {
 
     boolean holds();

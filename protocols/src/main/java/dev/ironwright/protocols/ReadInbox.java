@@ -1,21 +1,21 @@
 package dev.ironwright.protocols;
 
-/// An action that reads all packets of one type that were ever sent to its host.
+/// An action that reads all packets of one type ever sent to its host, for guards such as "a
+/// quorum has promised".
 ///
-/// For guards such as "a quorum has promised" over a network that keeps everything
-/// ([Network#UNORDERED_DUPLICATING]); other networks refuse it, because there packets are consumed.
+/// It requires [Network#UNORDERED_DUPLICATING], because other networks remove delivered
+/// packets.
 ///
-/// @param <H> the host state of the role that reads
-/// @param <M> the messages it reads
+/// @param <H> the state type of the acting host
+/// @param <M> the message type
 public non-sealed interface ReadInbox<H, M extends Message> extends Action<H> {
 
-    /// True when this instance of the action looks at the message at all.
-    ///
-    /// What is read is what the answer is remembered by: a narrow filter makes small tables.
+    /// Selects the messages to pass to [#step]. They are part of the key under which results
+    /// are cached, so a narrow filter saves memory.
     default boolean reads(M message) {
         return true;
     }
 
-    /// What the host `at` does in state `self` with the packets that [#reads] lets through.
+    /// Returns the outcome for the host `at`, given the packets that [#reads] selects.
     Outcome<H> step(H self, Inbox<M> in, Local at);
 }

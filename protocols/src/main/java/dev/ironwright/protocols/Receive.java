@@ -2,10 +2,18 @@ package dev.ironwright.protocols;
 
 /// An action that receives one packet.
 ///
-/// @param <H> the host state of the role that receives
-/// @param <M> the messages it receives: one record, or a sealed interface over several
+/// ```java
+/// record Take() implements Receive<Host, Pass> {
+///     public Outcome<Host> step(Host self, Packet<Pass> in, Local at) {
+///         return to(new Host(true));
+///     }
+/// }
+/// ```
+///
+/// @param <H> the state type of the receiving host
+/// @param <M> the message type: a record, or a sealed interface of several
 public non-sealed interface Receive<H, M extends Message> extends Action<H> {
 
-    /// What the host `at` does in state `self` when `in` is delivered to it.
+    /// Returns the outcome of delivering `in` to the host `at` in the state `self`.
     Outcome<H> step(H self, Packet<M> in, Local at);
 }

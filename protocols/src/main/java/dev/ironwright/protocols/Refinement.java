@@ -1,26 +1,28 @@
 package dev.ironwright.protocols;
 
-/// A refinement mapping: every behaviour of the protocol is one of a specification, when seen
-/// through an abstraction.
+/// A claim that the protocol refines a [Specification] under a refinement mapping.
 ///
-/// Every initial state stands for an initial state of the specification; every step is a step of the
-/// specification, or leaves its state as it is. The components of the record are what the abstraction
-/// reads: [Hosts] and [Packets], the ghost or shared variables, the bounds, an [At] of a role with
-/// one host. Other claims may have a component of type `A`: the state of the specification that the
-/// state stands for. That is how packets are tied to it.
+/// Every initial state must map to an initial state of the specification, and every step to a
+/// step of the specification or to a stuttering step. The record's components are the inputs of
+/// the mapping: [Hosts], [Packets], the ghost or shared variables, the bounds, or an [At] for a
+/// role with one host.
+///
+/// Other claims may declare a component of type `A` to read the mapped state, for example to
+/// relate packets to it.
 ///
 /// Source: Abadi and Lamport, "The existence of refinement mappings"; IronFleet, section 3.
 ///
-/// @param <A> the record of the specification's state
+/// @param <A> the specification's state record
 public non-sealed interface Refinement<A> extends Claim {
 
-    /// What is refined. Depends on nothing but the bounds.
+    /// Returns the specification. It may depend only on the bounds.
     Specified specification();
 
-    /// The state of the specification that this state stands for.
+    /// Maps the current state to a state of the specification.
     A abstraction();
 
-    /// How many steps of the specification one step of the protocol may be, at most.
+    /// Returns the maximum number of specification steps that one protocol step may correspond
+    /// to.
     default int steps() {
         return 1;
     }

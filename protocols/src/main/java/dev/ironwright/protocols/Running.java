@@ -5,9 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// The value of a parameter in a running system when none is given; without it, that of [Default].
-///
-/// A search tries small values, which are often of no use to a server.
+/// The default value of a parameter in generated servers. It overrides [Default], whose small
+/// values suit model checking but often not deployment.
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Running {

@@ -3,12 +3,12 @@ package dev.ironwright.protocols;
 import java.util.List;
 import java.util.Optional;
 
-/// What a [Picture] draws: a text, a box, a circle, or several shapes together.
+/// An immutable drawing element of a [Picture]: a label, box, circle, row or column.
 ///
-/// @param label its text, in one line or several
-/// @param parts the shapes that it is made of
-/// @param filled true when it stands out: all of it has its colour
-/// @param place where it stands; without one beside the others of its role
+/// @param label the text, which may have several lines
+/// @param parts the children of a row or column
+/// @param filled whether the shape is highlighted by filling it with its colour
+/// @param place the position; by default, next to the other hosts of the same role
 public record Shape(
         Form form,
         String label,
@@ -17,7 +17,7 @@ public record Shape(
         boolean filled,
         Optional<Place> place) {
 
-    /// What is drawn.
+    /// The kinds of shape.
     public enum Form {
         NOTHING,
         TEXT,
@@ -27,13 +27,13 @@ public record Shape(
         COLUMN
     }
 
-    /// Where a shape stands.
+    /// The position of a shape in a state picture.
     public sealed interface Place {
 
-        /// In this column and row of a grid, from 0; a half is between two.
+        /// A 0-based grid position. Fractions are positions between grid lines.
         record Cell(double column, double row) implements Place {}
 
-        /// With the other hosts of its role in a circle, in their order.
+        /// A position on a circle formed by the hosts of a role, in index order.
         record Ring() implements Place {}
     }
 
@@ -41,33 +41,33 @@ public record Shape(
         parts = List.copyOf(parts);
     }
 
-    /// One without a colour or a place; a [Picture] has a method for each form.
+    /// Creates a shape without a colour or position. [Picture] has a shorthand for each form.
     public static Shape of(Form form, Object label, List<Shape> parts) {
         return new Shape(
                 form, String.valueOf(label), parts, Optional.empty(), false, Optional.empty());
     }
 
-    /// The same in the colour of this value; see [Colour#of].
+    /// Returns a copy with the colour that [Colour#of] assigns to the value.
     public Shape colour(Object value) {
         return new Shape(form, label, parts, Optional.of(Colour.of(value)), filled, place);
     }
 
-    /// The same, standing out.
+    /// Returns a highlighted copy.
     public Shape strong() {
         return strong(true);
     }
 
-    /// The same, standing out where this is true.
+    /// Returns a copy that is highlighted if `wanted` is true.
     public Shape strong(boolean wanted) {
         return new Shape(form, label, parts, colour, wanted, place);
     }
 
-    /// The same in this column and row of a grid, from 0; a half is between two.
+    /// Returns a copy at a 0-based grid position, which may be fractional.
     public Shape at(double column, double row) {
         return placed(new Place.Cell(column, row));
     }
 
-    /// The same, with the other hosts of its role in a circle.
+    /// Returns a copy positioned on a circle with the other hosts of its role.
     public Shape onRing() {
         return placed(new Place.Ring());
     }

@@ -1,10 +1,10 @@
 package dev.ironwright.protocols;
 
-/// An action over the shared variables alone, taken by no host in particular.
+/// An action that reads and writes only the shared variables, and belongs to no host.
 ///
 /// @param <S> the record of shared variables
 public non-sealed interface SharedAction<S> extends Action<S> {
 
-    /// What happens to the shared variables.
+    /// Returns the outcome for the current value of the shared variables.
     Outcome<S> step(S shared);
 }

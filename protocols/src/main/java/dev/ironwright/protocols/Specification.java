@@ -1,18 +1,18 @@
 package dev.ironwright.protocols;
 
-/// An abstract specification: a state machine without hosts, as which a protocol is to be seen from
-/// outside.
+/// An abstract state machine that describes a protocol's externally visible behaviour, and is
+/// the target of a [Refinement].
 ///
-/// Its setup has one record of shared variables, which is its state, with its initial values; its
-/// actions are [SharedAction]s. It is the part that a person has to read and believe, so keep it
-/// short. Being a protocol it can be explored by itself.
+/// It has no hosts: its state is one record of shared variables, and its actions are
+/// [SharedAction]s. The specification is trusted, so keep it short enough to review. It can
+/// also be checked on its own.
 ///
-/// Source: the high-level specifications of IronFleet (Hawblitzel et al., SOSP 2015, section 3.1).
+/// Source: IronFleet's high-level specifications (Hawblitzel et al., SOSP 2015, section 3.1).
 ///
 /// @param <B> the record of bounds
 public interface Specification<B extends Record> extends Protocol<B> {
 
-    /// This specification within these bounds.
+    /// Pairs this specification with bounds, for [Refinement#specification].
     default Specified within(B bounds) {
         return new Specified(this, bounds);
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols;
 
-/// A [StepInvariant] of named parts, all of them true of every tuple of every step.
+/// A [StepInvariant] made of named conjuncts, so that a violation identifies the one that
+/// failed.
 public interface StepConjunction extends StepInvariant, InParts {
 
     @Override

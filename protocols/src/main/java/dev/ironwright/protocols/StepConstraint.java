@@ -1,22 +1,22 @@
 package dev.ironwright.protocols;
 
-/// An action constraint, which bounds the search: a step for which this is false is not taken, as
-/// if its action had answered `skip`.
+/// An action constraint that bounds the search. A step for which it is false is pruned, as if
+/// the action had returned `skip`. Generated servers ignore it.
 ///
-/// It is asked once for each host state, packet and next state, not for each state of the system, so
-/// it sees what the step itself sees. A running system has no such limits. Components are
+/// It is evaluated once per host state, packet and next state, so it cannot read the global
+/// state. Its components may be:
 ///
-/// - an action, such as `Propose`: then only its steps are asked about
-/// - [Change]: the host that takes the step, or the shared variables, before and after
-/// - [Packet]: the packet that is received; steps that receive no such packet are not asked about
-/// - the record of bounds.
+/// - an action, such as `Propose`, which restricts the constraint to that action
+/// - [Change]: the acting host or the shared variables, before and after the step
+/// - [Packet]: the received packet, which restricts the constraint to steps that receive that
+///   type
+/// - the bounds
 public non-sealed interface StepConstraint extends Claim {
 
-    /// True when the search takes the step.
+    /// Returns true if the search may take the step.
     boolean holds();
 
-    /// Why it does not, as in `no heartbeats`: what is shown when somebody asks why an action is not
-    /// enabled.
+    /// Returns the reason shown for a pruned step, such as `no heartbeats`.
     default String reason() {
         return getClass().getSimpleName();
     }

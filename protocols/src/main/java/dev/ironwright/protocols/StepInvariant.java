@@ -1,7 +1,13 @@
 package dev.ironwright.protocols;
 
-/// An invariant of steps (an action property): true of every tuple of every step between reachable
-/// states; stutters satisfy it or are reported.
+/// An action property: it must hold for every step from a reachable state, including stuttering
+/// steps, and for every combination of component values.
+///
+/// ```java
+/// record EpochGrows(Change<Host> host) implements StepInvariant {
+///     public boolean holds() { return host.after().epoch() >= host.before().epoch(); }
+/// }
+/// ```
 public non-sealed interface StepInvariant extends Claim {
 
     boolean holds();

@@ -1,10 +1,9 @@
 package dev.ironwright.protocols;
 
-/// A claim about whole behaviours, which go on for ever: what happens sooner or later.
+/// A liveness claim, which is evaluated over infinite behaviours.
 ///
-/// Each tuple is fixed for a behaviour, while what its components show of a state changes:
-/// `At<Host>` is the same host all the time, in whatever state it is then; a `Packet` is the
-/// same packet whether or not it is in the network. A behaviour may stop, or go round in a
-/// circle, wherever the fairness that the [Setup] declares does not forbid it.
+/// Components keep their identity throughout a behaviour: an `At<Host>` follows one host as its
+/// state changes, and a `Packet` is the same packet whether or not it is in flight. A behaviour
+/// may stutter or loop forever unless the [Fairness] in the [Setup] rules that out.
 public sealed interface Temporal extends Claim
         permits LeadsTo, AlwaysEventually, EventuallyAlways, Chain {}

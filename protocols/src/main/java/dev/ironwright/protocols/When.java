@@ -5,12 +5,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// The condition under which a [Claim] is asked: a boolean component or method of the bounds with
-/// this name. A goal that needs two clients is no goal where there is one.
+/// Enables a [Claim] only if the named boolean member of the bounds is true. For example, it
+/// can disable a goal that needs two clients when there is only one.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface When {
 
-    /// The name of a boolean component or method without parameters of the record of bounds.
+    /// The name of a boolean component or no-argument method of the bounds.
     String value();
 }

@@ -1,6 +1,8 @@
-/// What an author writes against: actions and claims are records, a protocol is one file of them.
+/// The modelling language. Start with [Protocol].
 ///
-/// Start at [Protocol]. Nothing here runs a protocol; `dev.ironwright.protocols.model` reads one.
+/// A protocol is a Java class with nested records. A *host* is a process or node, and a *role*
+/// is the set of hosts with the same state type. An [Action] is a transition, a [Packet] is a
+/// message with its sender and destination, and a [Claim] is a property to check.
 @NullMarked
 package dev.ironwright.protocols;
 

@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// The engine and the reference explorer, on random protocols.
+/// Compares the model checker with the simple reference implementation.
 class AgreementTest {
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Samples are not rewritten when they are loaded, so the build has to have done it.
+/// Tests that the build adds overflow checks to the samples, which the loader does not rewrite.
 class ExactSamplesTest {
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Optional;
 
-/// The samples in which hosts crash, packets are lost and doubled, and clocks tick.
+/// Checks the samples that use crashes, packet loss, duplication and clocks.
 class FaultsTest {
 
     @ParameterizedTest

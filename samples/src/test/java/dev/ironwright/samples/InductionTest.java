@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The proofs of the lock and of single-decree Paxos, and that no lemma is there for nothing.
+/// Tests that the lock and Paxos invariants are inductive, and that each lemma is needed.
 class InductionTest {
 
     private static final Map<String, String> SMALL_RING = Map.of("hosts", "2", "lastEpoch", "3");

@@ -28,7 +28,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// `docs/language.md` is right: its protocols do what it says, its other snippets are the samples'.
+/// Checks the example protocols in `docs/language.md`, and that its other snippets match the
+/// samples.
 class LanguageGuideTest {
 
     private static final Path GUIDE = Path.of("..", "docs", "language.md");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.Map;
 import java.util.Optional;
 
-/// Protocols whose hosts keep what they hear do not depend on a network that keeps everything.
+/// Tests that samples that store received messages also work on non-duplicating networks.
 class NetworksTest {
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.Map;
 import java.util.Optional;
 
-/// The workbench's own set of fingerprints, as a protocol.
+/// Checks the model of the checker's own concurrent fingerprint set.
 class OpenAddressingTest {
 
     @ParameterizedTest

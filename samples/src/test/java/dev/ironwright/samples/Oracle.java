@@ -17,11 +17,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// A row of `counts.csv`: what at least two other tools say of a model within bounds.
-///
-/// A count that is empty is not known, or not the same in every tool.
-///
-/// @param bounds as on the command line; `deadlock` and `symmetry` are options of that name
+/// A row of `counts.csv`: reference results for a model, confirmed by at least two other tools.
+/// A count is empty if it is unknown or the tools disagree. Bounds use command-line syntax;
+/// `deadlock` and `symmetry` set the options of those names.
 record Oracle(
         String model,
         Map<String, String> bounds,

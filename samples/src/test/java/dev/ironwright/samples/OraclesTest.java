@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.stream.Stream;
 
-/// The samples' state spaces against what other tools say of them.
+/// Compares the samples' state counts with those of other model checkers.
 class OraclesTest {
     /// More states than this take the reference explorer too long.
     private static final long FEW = 2_000;

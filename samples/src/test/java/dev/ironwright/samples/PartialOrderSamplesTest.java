@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.Map;
 import java.util.Optional;
 
-/// How much partial-order reduction saves. That it finds every seeded bug is held by [VariantsTest].
+/// Tests how many states partial-order reduction saves on the samples. [VariantsTest] tests
+/// that it still finds every seeded bug.
 class PartialOrderSamplesTest {
 
     @ParameterizedTest

@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Protocols say how their states look, and nothing else changes by it.
+/// Tests the samples' state visualizations, and that they do not affect checking.
 class PicturesTest {
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Every built-in scenario can still happen, and everything that it asserts is true.
+/// Replays every built-in scenario and checks its assertions.
 class ScenariosTest {
 
     private static final List<String> VIEW_CHANGES =

@@ -32,7 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The seeded bugs of the built-in protocols: each is found as its text says, by a trace that is no longer than it says.
+/// Tests that each seeded bug yields the verdict in its variant file, with a counterexample no
+/// longer than expected.
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class SeededBugsTest {
 

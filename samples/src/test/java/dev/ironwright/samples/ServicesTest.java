@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// What clients see that no sequential object explains, and why not.
+/// Tests the detection and explanation of non-linearizable histories in the samples.
 class ServicesTest {
 
     /// The configurations in which these claims hold are with the other variants.

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What has to be read and believed is short, and can be explored by itself.
+/// Tests that the samples' specifications are short and can be checked on their own.
 class SpecificationsTest {
     /// A specification has fewer lines than this.
     private static final int MANY = 80;

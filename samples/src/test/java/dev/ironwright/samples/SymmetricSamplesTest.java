@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The samples that declare symmetry, with and without it.
+/// Compares the results for symmetric samples with and without symmetry reduction.
 class SymmetricSamplesTest {
 
     static Stream<Oracle> rows() {

@@ -2,7 +2,7 @@ package dev.ironwright.samples;
 
 import java.util.stream.Stream;
 
-/// Every seeded bug of IronRSL and IronKV is found as its text says.
+/// Tests that every seeded bug of IronRSL and IronKV yields its expected verdict.
 class VariantsOfIronFleetTest extends SeededBugsTest {
 
     @Override

@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Every seeded bug is found as its text says; those of IronFleet's systems by [VariantsOfIronFleetTest].
+/// Tests that every seeded bug yields its expected verdict, except those in
+/// [VariantsOfIronFleetTest].
 class VariantsTest extends SeededBugsTest {
 
     @Override

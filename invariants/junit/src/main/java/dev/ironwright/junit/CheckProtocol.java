@@ -12,14 +12,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// A test that checks a protocol, and fails with the counterexample when a claim breaks.
+/// Declares a JUnit test that model-checks a protocol and fails with the counterexample if a
+/// claim is violated.
 ///
 /// ```java
 /// @CheckProtocol(Ticket.class)
 /// void oneTicketAtATime() {}
 /// ```
 ///
-/// The body runs after the check. On a class, the protocol is checked once before the class's tests.
+/// The method body runs after the check. On a class, the check runs once before all tests.
 @Documented
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -27,10 +28,10 @@ import java.lang.annotation.Target;
 @ExtendWith(CheckProtocolExtension.class)
 public @interface CheckProtocol {
 
-    /// The protocol.
+    /// The protocol class to check.
     Class<? extends Protocol<?>> value();
 
-    /// Bounds as on the command line, such as `hosts=3`; the others are the defaults.
+    /// Bounds in command-line syntax, such as `hosts=3`. Other bounds keep their defaults.
     String[] set() default {};
 
     /// A seeded bug or configuration, by name: see [ProtocolCheck#variant].
@@ -39,7 +40,7 @@ public @interface CheckProtocol {
     /// The claims to check; all when none is named.
     String[] property() default {};
 
-    /// Another network than the protocol's own.
+    /// A network model that overrides the one in the protocol's setup.
     Network[] network() default {};
 
     /// The expected verdict, such as `violated:OneTicket`: see [ProtocolCheck#expect].

@@ -5,7 +5,8 @@ import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/// Runs the check of a [CheckProtocol] before the test, or the class of tests, that has it.
+/// The JUnit extension that runs the model check for a method or class annotated with
+/// [CheckProtocol].
 final class CheckProtocolExtension implements BeforeAllCallback, BeforeTestExecutionCallback {
 
     @Override

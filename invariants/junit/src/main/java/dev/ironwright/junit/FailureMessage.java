@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What a failed check says: the verdict first, since reports of tests show the first line alone, then
-/// the counterexample as the command line prints it, and the file that has the trace.
+/// Builds the assertion message of a failed check: the verdict, the counterexample and the path
+/// of the trace file. The verdict comes first because test reports often show only one line.
 ///
-/// @param spec the model as named on the command line, with its variant
+/// @param spec the model's command-line name, including its variant
 record FailureMessage(String spec, Loaded loaded, Report report) {
 
     private static final Path FOLDER = Path.of("target", "ironwright");
@@ -40,7 +40,7 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
         lines.add(new VerdictSentence(report).all().toString());
         if (!expected.label().equals("holds")) {
             lines.add(
-                    "Not the expected verdict: expected=%s found=%s"
+                    "Expected the verdict %s, but found %s."
                             .formatted(expected, Expectation.found(report.verdict())));
         }
         lines.add("");
@@ -67,7 +67,8 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
                                 "  ironwright trace " + file);
                     } catch (IOException e) {
                         return List.of(
-                                "The trace could not be written: file=%s: %s".formatted(file, e));
+                                "The trace could not be written to %s: %s"
+                                        .formatted(file, e.getMessage()));
                     }
                 })
                 .orElse(List.of());

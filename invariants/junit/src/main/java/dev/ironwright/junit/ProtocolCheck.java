@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A check of a protocol in a test: it explores every state within the bounds, and fails with the
-/// counterexample when the verdict is not the expected one.
+/// Model-checks a protocol from a test. The check explores every state within the bounds, and
+/// fails with the counterexample if the verdict is not the expected one.
 ///
 /// ```java
 /// assertHolds(new Ticket(), new Ticket.Bounds(2));
@@ -40,9 +40,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// ProtocolCheck.of(new Ticket()).network(Network.ORDERED).expect("violated:OneTicket").run();
 /// ```
 ///
-/// The protocol is read from its Java file in the project, as `ironwright check` reads it, so both come
-/// to the same verdict. The fields of the given object are copied to that model. The trace is
-/// written to `target/ironwright`.
+/// The protocol is compiled from its source file in the project, so the verdict matches that of
+/// `ironwright check`. The fields of the given object are copied to the compiled model. Traces
+/// are written to `target/ironwright`.
 public final class ProtocolCheck {
 
     /// What was loaded, for the other tests of the run: most of a small check is compiling the model.
@@ -78,9 +78,8 @@ public final class ProtocolCheck {
         of(protocol, bounds).run();
     }
 
-    /// Asserts that a protocol can do what a scenario tells, and that the scenario's assertions are true.
-    ///
-    /// @param file a `.scenario` file
+    /// Asserts that the steps of a `.scenario` file can be replayed and that its assertions
+    /// hold.
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
         var scenario = Scenario.parse(file.toString(), TextFile.read(file));
         var model = ProtocolClass.configured(of(protocol).load(), protocol);
@@ -90,14 +89,14 @@ public final class ProtocolCheck {
         }
     }
 
-    /// A check within the default bounds, to be configured and run.
+    /// Creates a check with the default bounds. Call [#run] to execute it.
     public static ProtocolCheck of(Protocol<?> protocol) {
         var check = new ProtocolCheck(protocol.getClass());
         check.object = Optional.of(protocol);
         return check;
     }
 
-    /// A check within these bounds, to be configured and run.
+    /// Creates a check with the given bounds. Call [#run] to execute it.
     public static <B extends Record> ProtocolCheck of(Protocol<B> protocol, B bounds) {
         var check = of(protocol);
         BoundsType.valuesOf(bounds)
@@ -114,14 +113,15 @@ public final class ProtocolCheck {
         var parts = setting.split("=", 2);
         if (parts.length < 2) {
             throw new IllegalArgumentException(
-                    "a bound has a name and a value, such as hosts=3: set=" + setting);
+                    "a bound must be written as name=value, such as hosts=3, but was: " + setting);
         }
         settings.put(parts[0], parts[1]);
         return this;
     }
 
-    /// Checks a seeded bug or a configuration: `forgets` is in the file `Ticket.forgets.variant` beside
-    /// `Ticket.java`. The verdict that the file expects is then the expected one.
+    /// Selects a seeded bug or configuration. For `Ticket.java`, the name `forgets` refers to
+    /// `Ticket.forgets.variant` in the same folder. That file's `expect:` line becomes the
+    /// default expected verdict.
     public ProtocolCheck variant(String name) {
         variant = Optional.of(name);
         return this;
@@ -133,26 +133,27 @@ public final class ProtocolCheck {
         return this;
     }
 
-    /// Takes another network than the protocol's own.
+    /// Overrides the network model of the protocol's setup.
     public ProtocolCheck network(Network other) {
         network = Optional.of(other);
         return this;
     }
 
-    /// Searches with so many threads; all processors take part otherwise.
+    /// Sets the number of search threads. The default is one per processor.
     public ProtocolCheck workers(int count) {
         plan = plan.withWorkers(count);
         return this;
     }
 
-    /// Searches as this plan says, which has limits and reductions.
+    /// Sets the search options, such as limits and reductions.
     public ProtocolCheck plan(Plan other) {
         plan = other;
         return this;
     }
 
-    /// Expects another verdict than `holds`, as `ironwright check --expect` does: `violated`,
-    /// `violated:OneTicket`, `deadlock`, `liveness`, `unreached`, `holds-within` or `error`.
+    /// Sets the expected verdict, as in `ironwright check --expect`: `holds` (the default),
+    /// `violated`, `violated:OneTicket`, `deadlock`, `liveness`, `unreached`, `holds-within` or
+    /// `error`.
     public ProtocolCheck expect(String verdict) {
         expected = Optional.of(Expectation.of(verdict));
         return this;

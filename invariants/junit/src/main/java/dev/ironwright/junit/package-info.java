@@ -1,7 +1,4 @@
-/// Protocols checked as JUnit tests.
-///
-/// Start at [ProtocolCheck], whose `assertHolds` fails with a counterexample; [CheckProtocol] does the
-/// same as an annotation.
+/// Runs model checks as JUnit tests, through [ProtocolCheck] or the [CheckProtocol] annotation.
 @NullMarked
 package dev.ironwright.junit;
 

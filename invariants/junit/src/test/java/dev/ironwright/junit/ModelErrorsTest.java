@@ -10,7 +10,7 @@ import dev.ironwright.protocols.*;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
-/// Each protocol nested in a test fails for its own error, not for that of its neighbour.
+/// Tests that each protocol nested in a test class reports only its own modelling errors.
 class ModelErrorsTest {
 
     record Bounds() {}

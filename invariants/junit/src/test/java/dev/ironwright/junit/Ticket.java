@@ -2,7 +2,7 @@ package dev.ironwright.junit;
 
 import dev.ironwright.protocols.*;
 
-/// A ticket goes round a ring of hosts. Whoever holds it may enter.
+/// A test protocol in which hosts pass a single ticket around a ring.
 public final class Ticket implements Protocol<Ticket.Bounds> {
 
     public record Bounds(@Default("3") int hosts) {}

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli;
 import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.TextFile;
@@ -116,7 +117,7 @@ record ScenarioChoice(Scenario scenario, String model) {
     private static FailureException unknown(String spec, List<BuiltIn> all) {
         var names = all.stream().flatMap(each -> Stream.of(each.name(), each.spec())).toList();
         var message = "no such scenario: wanted=" + spec;
-        return Nearest.to(spec, names)
+        return ClosestName.to(spec, names)
                 .map(near -> Failure.refused(message, "Did you mean " + near + "?"))
                 .orElseGet(() -> Failure.refused(message, "./ironwright scenario lists them."))
                 .asException();

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
 
 import picocli.CommandLine.ParameterException;
@@ -27,7 +28,7 @@ final class UsageErrors {
         if (isScenario(name)) {
             return Failure.refused(message, "Did you mean ./ironwright scenario " + name + "?");
         }
-        return Nearest.to(name, Commands.names())
+        return ClosestName.to(name, Commands.names())
                 .map(near -> Failure.refused(message, "Did you mean ./ironwright " + near + "?"))
                 .orElseGet(() -> Failure.refused(message, "./ironwright --help explains them."));
     }
@@ -62,7 +63,7 @@ final class UsageErrors {
         var name = word.replaceFirst("=.*", "");
         return Failure.refused(
                 "no such option: command=%s option=%s".formatted(command, name),
-                Nearest.to(name, options)
+                ClosestName.to(name, options)
                         .map(near -> "Did you mean " + near + "?")
                         .orElse("./ironwright " + command + " --help explains the options."));
     }

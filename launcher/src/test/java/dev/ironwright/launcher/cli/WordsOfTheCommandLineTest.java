@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.protocols.internal.ClosestName;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,12 +46,12 @@ class WordsOfTheCommandLineTest {
         "wndow, window"
     })
     void findsWhatWasMeant(String written, String meant) {
-        assertEquals(Optional.of(meant), Nearest.to(written, Commands.names()));
+        assertEquals(Optional.of(meant), ClosestName.to(written, Commands.names()));
     }
 
     @Test
     void doesNotGuessWildly() {
-        assertEquals(Optional.empty(), Nearest.to("frobnicate", Commands.names()));
+        assertEquals(Optional.empty(), ClosestName.to("frobnicate", Commands.names()));
     }
 
     @ParameterizedTest

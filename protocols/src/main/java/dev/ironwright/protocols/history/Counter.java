@@ -1,9 +1,9 @@
 package dev.ironwright.protocols.history;
 
-/// Counts: an increment returns how many there were, itself included.
+/// The sequential specification of a counter. An increment returns the new value.
 public record Counter() implements Sequential<Integer, Counter.Call> {
 
-    /// What a counter can be called to do.
+    /// An operation on a counter.
     public sealed interface Call {}
 
     public record Increment() implements Call {}

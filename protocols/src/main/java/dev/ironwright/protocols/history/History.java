@@ -8,13 +8,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The operations of clients, each of which does one thing after the other, and which of them came
-/// wholly before which.
+/// An immutable history of client operations and their real-time order, for checking
+/// linearizability.
 ///
-/// Two runs have one history when no client could tell them apart. A ghost variable keeps it and
-/// marks where operations begin and end: [#invoked], [#returned], [#abandoned].
+/// Each client runs one operation at a time. Executions that clients cannot distinguish have
+/// equal histories. Keep the history in a ghost variable, and update it with [#invoked],
+/// [#returned] and [#abandoned].
 ///
-/// @param clients what each client has done, by its place
+/// ```java
+/// History history = History.of(2)
+///         .invoked(0, new Register.Write("x"))
+///         .invoked(1, new Register.Read())
+///         .returned(1, "x");
+/// ```
+///
+/// @param clients the operations of each client, by 0-based index
 public record History(List<Client> clients) {
 
     public History {
@@ -26,10 +34,10 @@ public record History(List<Client> clients) {
         ABANDONED
     }
 
-    /// What one client has done.
+    /// The operations of one client.
     ///
-    /// @param done its operations that returned or were abandoned, in order
-    /// @param pending the one that has not returned yet
+    /// @param done the completed and abandoned operations, in order
+    /// @param pending the operation in progress, if any
     public record Client(List<Operation> done, Optional<Operation> pending) {
 
         public Client {
@@ -45,10 +53,11 @@ public record History(List<Client> clients) {
         }
     }
 
-    /// Something that a client asked for.
+    /// An operation that a client invoked.
     ///
-    /// @param result what it returned, when it has
-    /// @param before how many operations of each client had returned when it was invoked
+    /// @param result the result; empty while the operation is pending
+    /// @param before the number of operations that each other client had completed at
+    ///   invocation
     public record Operation(Object call, Optional<Object> result, List<Integer> before) {
 
         public Operation {
@@ -61,7 +70,7 @@ public record History(List<Client> clients) {
         }
     }
 
-    /// The history in which so many clients have done nothing.
+    /// Returns an empty history for the given number of clients.
     public static History of(int clients) {
         return new History(Collections.nCopies(clients, new Client(List.of(), Optional.empty())));
     }
@@ -71,7 +80,7 @@ public record History(List<Client> clients) {
     /// While an operation is pending, an equal call is a retry and changes nothing. A different
     /// call first [abandons][#abandoned] the pending operation.
     public History invoked(int client, Object call) {
-        var at = clients.get(client);
+        var at = client(client);
         if (at.pending.isPresent()) {
             return at.pending.get().call.equals(call)
                     ? this
@@ -86,9 +95,9 @@ public record History(List<Client> clients) {
                 new Client(at.done, Optional.of(new Operation(call, Optional.empty(), before))));
     }
 
-    /// The history when what this client waits for then returns; the same when it waits for nothing.
+    /// Returns the history after the client's pending operation, if any, returns `result`.
     public History returned(int client, Object result) {
-        var at = clients.get(client);
+        var at = client(client);
         if (at.pending.isEmpty()) {
             return this;
         }
@@ -108,7 +117,8 @@ public record History(List<Client> clients) {
         return returned(client, Abandoned.ABANDONED);
     }
 
-    /// What happened last, or could have: clients cannot tell. Empty in a history of nothing.
+    /// Returns an event that could have been the most recent one, or empty for an empty
+    /// history.
     public Optional<Event> last() {
         for (int client = 0; client < clients.size(); client++) {
             var at = clients.get(client);
@@ -157,7 +167,7 @@ public record History(List<Client> clients) {
         };
     }
 
-    /// One of the ways in which it can have come about, from the beginning.
+    /// Returns one sequence of events that produces this history.
     public List<Event> events() {
         var events = new ArrayList<Event>();
         var rest = this;
@@ -168,19 +178,29 @@ public record History(List<Client> clients) {
         return events.reversed();
     }
 
+    private Client client(int index) {
+        if (index < 0 || index >= clients.size()) {
+            throw new IndexOutOfBoundsException(
+                    ("client %d is out of range for History.of(%d); number clients from 0,"
+                                    + " and pass the number of clients to History.of")
+                            .formatted(index, clients.size()));
+        }
+        return clients.get(index);
+    }
+
     private History with(int client, Client next) {
         var changed = new ArrayList<>(clients);
         changed.set(client, next);
         return new History(changed);
     }
 
-    /// What clients notice.
+    /// The invocation or completion of a client's operation.
     public sealed interface Event {
 
-        /// Which of them.
+        /// Returns the client's index.
         int client();
 
-        /// What was asked for.
+        /// Returns the operation.
         Object call();
 
         /// An operation began.

@@ -6,13 +6,13 @@ import com.google.common.collect.Maps;
 import java.util.Map;
 import java.util.Optional;
 
-/// Holds a value for each key that was put and not removed since.
+/// The sequential specification of a key-value map.
 public record KeyValueMap() implements Sequential<Map<Object, Object>, KeyValueMap.Call> {
 
-    /// What a map can be called to do.
+    /// An operation on a map.
     public sealed interface Call {}
 
-    /// Returns the value as an `Optional`.
+    /// Reads a key. The result is an `Optional`.
     public record Get(Object key) implements Call {}
 
     public record Put(Object key, Object value) implements Call {}

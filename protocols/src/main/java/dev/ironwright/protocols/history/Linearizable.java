@@ -2,31 +2,40 @@ package dev.ironwright.protocols.history;
 
 import dev.ironwright.protocols.Invariant;
 
-/// Linearizability: what clients have seen of a service could have come from one sequential object.
+/// An invariant that the clients' [History] is linearizable with respect to a sequential
+/// specification.
 ///
-/// There is one order of the operations in which each that returned gives its result, and an
-/// operation that returned before another was invoked stands before it. One that has not returned
-/// may have been executed or not. The record's component is the ghost variable that keeps the
-/// [History]; it is asked once for each history that is reached.
+/// There must be a total order of the operations that respects real-time order and yields the
+/// observed results. Pending operations may or may not take effect. The record's component is
+/// the ghost variable that holds the history; the claim is evaluated once per distinct history.
+///
+/// ```java
+/// record OneCopy(Observed ghost) implements Linearizable {
+///     public History history() { return ghost.history(); }
+///     public Register specification() { return new Register("empty"); }
+/// }
+/// ```
 ///
 /// Source: Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects",
-/// 1990. More than one execution is what IronFleet's services promise (SOSP 2015, section 5).
+/// 1990. Repeated execution follows IronFleet's services (SOSP 2015, section 5).
 public interface Linearizable extends Invariant {
 
-    /// What the clients have seen.
+    /// Returns the history to check.
     History history();
 
-    /// What it is to be seen as.
+    /// Returns the sequential object that the service must behave like.
     Sequential<?, ?> specification();
 
-    /// How often one operation may be executed, at most: more than once where a request that was sent
-    /// again may be executed again. One of the executions gives the result, between invocation and
-    /// return; the others may come at any time after the invocation.
+    /// Returns the maximum number of times that an operation may take effect. Use more than 1
+    /// if retried requests may be executed again.
+    ///
+    /// One execution, between invocation and return, yields the result. The others may occur at
+    /// any time after the invocation.
     default int executions() {
         return 1;
     }
 
-    /// True when there is such an order.
+    /// Returns true if the history has a linearization.
     @Override
     default boolean holds() {
         return new Linearization(specification(), executions()).order(history()).isPresent();

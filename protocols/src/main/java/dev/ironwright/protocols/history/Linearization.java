@@ -10,31 +10,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Puts the operations of a history in one order, by trying all.
+/// Searches for a linearization of a history by backtracking.
 ///
-/// @param executions how often one operation may be executed, at most
+/// @param executions the maximum number of times that an operation may take effect
 public record Linearization(Sequential<?, ?> specification, int executions) {
 
-    /// An execution of an operation.
+    /// One execution of an operation in a linearization.
     ///
-    /// @param client whose it is
-    /// @param index its place among the operations of the client, from 0
-    /// @param result what this execution gives
+    /// @param index the operation's 0-based index among those of its client
     public record Execution(int client, int index, Object call, Object result) {}
 
-    /// How far a search has come.
+    /// A node of the linearization search.
     ///
-    /// @param state of the specification
-    /// @param times how often each operation was executed, by client and index
-    /// @param answered how many operations of each client have given their result
+    /// @param state the state of the sequential specification
+    /// @param times the execution count of each operation, by client and index
+    /// @param answered the number of operations of each client whose result has been matched
     private record Place(Object state, List<List<Integer>> times, List<Integer> answered) {}
 
-    /// An order that explains the history, if there is one.
+    /// Returns a linearization of the history, if one exists.
     public Optional<List<Execution>> order(History history) {
         return new Search(history).from(start(history), ImmutableList.of());
     }
 
-    /// What the pending operation of a client could return next, for all that was seen until now.
+    /// Returns the results of a client's pending operation that keep the history linearizable.
     public Set<Object> results(History history, int client) {
         var search = new Search(history);
         var tried = new LinkedHashSet<Object>();
@@ -67,7 +65,7 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
         return ((Sequential) specification).execute(state, call);
     }
 
-    /// The ways on from a place, each once.
+    /// A depth-first search over orders of operations that visits each node once.
     private final class Search {
 
         private final History history;

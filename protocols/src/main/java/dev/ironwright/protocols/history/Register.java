@@ -1,11 +1,11 @@
 package dev.ironwright.protocols.history;
 
-/// Holds one value: a read returns what was written last.
+/// The sequential specification of a read/write register.
 ///
-/// @param initial what it holds before anything is written
+/// @param initial the value before the first write
 public record Register(Object initial) implements Sequential<Object, Register.Call> {
 
-    /// What a register can be called to do.
+    /// An operation on a register.
     public sealed interface Call {}
 
     public record Read() implements Call {}

@@ -1,21 +1,20 @@
 package dev.ironwright.protocols.history;
 
-/// A sequential object, which executes one operation after the other: what a service is to be seen
-/// as.
+/// The sequential specification of an object, against which linearizability is checked.
 ///
-/// @param <S> its states
-/// @param <C> what it can be called to do
+/// @param <S> the state type
+/// @param <C> the operation type
 public interface Sequential<S, C> {
 
     S initial();
 
-    /// What a call leads to. Pure, and total: every call has an answer in every state.
+    /// Applies an operation. Must be pure, and defined for every state and operation.
     Answer<S> execute(S state, C call);
 
-    /// The state after a call, and what the call returns.
+    /// The next state and the result of an operation.
     record Answer<S>(S state, Object result) {}
 
-    /// What a call returns that has nothing to tell.
+    /// The result of an operation that has no return value.
     enum Done {
         DONE
     }

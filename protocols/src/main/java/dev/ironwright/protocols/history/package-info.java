@@ -1,4 +1,4 @@
-/// What clients have seen of a service, and whether one sequential object explains it.
+/// Client operation histories, sequential specifications and linearizability checking.
 @NullMarked
 package dev.ironwright.protocols.history;
 

@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An action as written: a record class with its parameters, before they have values.
+/// The declaration of an action: its record class and unbound parameters.
 ///
-/// @param record the record class
-/// @param state the state that it moves: a role's host state, or the shared variables
-/// @param message the messages that it receives or reads, when it does
-/// @param shared the record of shared variables that it reads, when it does
+/// @param state the type of the host state or shared variables that it changes
+/// @param message the message type that it receives or reads, if any
+/// @param shared the type of the shared variables that it reads, if any
 public record ActionType(
         Class<? extends Action<?>> record,
         Class<?> state,
@@ -38,7 +37,7 @@ public record ActionType(
         if (!record.isRecord()) {
             throw Mistake.malformed(
                     record,
-                    "an action must be a record: action=" + record.getSimpleName(),
+                    "an action must be a record: " + record.getSimpleName(),
                     "Write `record %s(…) implements …`; its components are its parameters."
                             .formatted(record.getSimpleName()));
         }
@@ -57,7 +56,7 @@ public record ActionType(
                 Records.components(record).stream().map(Parameter::of).toList());
     }
 
-    /// The state of the other host that takes part, or of the hosts that are looked at.
+    /// Returns the state type of the other hosts that the action reads, if any.
     public Optional<Class<?>> other() {
         return Stream.<Class<?>>of(PairAction.class, ReadHosts.class)
                 .filter(kind -> kind.isAssignableFrom(record))
@@ -66,12 +65,12 @@ public record ActionType(
                 .map(TypeToken::getRawType);
     }
 
-    /// True when no host takes such a step.
+    /// Returns true if the action is global, with no acting host.
     public boolean isOfNoHost() {
         return isOfNoHost(record);
     }
 
-    /// True when no host takes steps of this kind of action.
+    /// Returns true if the action class is global, with no acting host.
     public static boolean isOfNoHost(Class<?> record) {
         return SharedAction.class.isAssignableFrom(record)
                 || ReadHosts.class.isAssignableFrom(record);

@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The record of bounds as written, and how its values are read from text.
+/// Describes a protocol's bounds record, and parses its values from command-line syntax.
 ///
-/// Bounds are int, long, boolean, String, enums, or lists of those (written `3,1,2`; a comma within an element is `\,`).
-/// One component may be a record of the same: the parameters of the protocol, which a running system has too.
+/// A bound is an int, long, boolean, String or enum, or a list of these, written `3,1,2` with
+/// `\,` for a literal comma. One component may be a nested record of such values. It holds the
+/// protocol's *parameters*, which also configure generated servers.
 ///
-/// @param record the record class
-/// @param bounds one for each component, those of the parameters in their place
+/// @param bounds the components in declaration order, with the parameters flattened
 public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
     /// What stands between two commas; `\,` is a comma of its own, and `\\` a backslash.
@@ -36,7 +36,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
     private static final Pattern SPECIAL = Pattern.compile("[\\\\,]");
 
-    /// The value of a bound as one writes it: a list is `3,1,2`, an enum constant its name.
+    /// Formats a value in command-line syntax, such as `3,1,2` for a list.
     public static String setting(Object value) {
         return switch (value) {
             case List<?> list ->
@@ -48,13 +48,11 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         };
     }
 
-    /// One bound.
+    /// The declaration of one bound: its name, type, defaults and inclusive range.
     ///
-    /// @param element its type, or its elements' type when it is a list
-    /// @param initial the value when none is given, as written
-    /// @param running the same for a running system
-    /// @param min the least value, inclusive
-    /// @param max the greatest value, inclusive
+    /// @param element its type, or the element type of a list
+    /// @param initial the default for model checking, in command-line syntax
+    /// @param running the default for generated servers
     public record Bound(
             String name,
             Class<?> element,
@@ -64,15 +62,15 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             long min,
             long max) {
 
-        /// A bound that is the same for a running system.
+        /// Creates a bound with the same default for checking and for generated servers.
         public Bound(
                 String name, Class<?> element, boolean list, String initial, long min, long max) {
             this(name, element, list, initial, initial, min, max);
         }
 
-        /// Reads a value.
+        /// Parses a value.
         ///
-        /// @throws IllegalArgumentException naming the bound when the text does not fit
+        /// @throws IllegalArgumentException if the text is invalid or out of range
         public Object parse(String text) {
             return list
                     ? ELEMENT.matcher(text)
@@ -102,7 +100,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             return Arrays.stream(type.getEnumConstants())
                     .filter(each -> each.name().equalsIgnoreCase(text))
                     .findFirst()
-                    .orElseThrow(() -> unreadable(text, Arrays.toString(type.getEnumConstants())));
+                    .orElseThrow(() ->
+                            unreadable(text, "one of " + Arrays.toString(type.getEnumConstants())));
         }
 
         private Object number(String text) {
@@ -110,11 +109,12 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             try {
                 value = Long.parseLong(text);
             } catch (NumberFormatException _) {
-                throw unreadable(text, "a whole number");
+                throw unreadable(text, "an integer");
             }
             if (value < min || value > max) {
                 throw new IllegalArgumentException(
-                        "bound out of range: %s=%d allowed=%s".formatted(name, value, range()));
+                        "the bound %s=%d is out of range; use a value in %s"
+                                .formatted(name, value, range()));
             }
             return element == int.class || element == Integer.class
                     ? (Object) Math.toIntExact(value)
@@ -128,7 +128,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
         private IllegalArgumentException unreadable(String text, String wanted) {
             return new IllegalArgumentException(
-                    "bound is not readable: %s=%s wanted=%s".formatted(name, text, wanted));
+                    "invalid value for the bound %s: \"%s\"; expected %s"
+                            .formatted(name, text, wanted));
         }
     }
 
@@ -137,8 +138,9 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         if (nested.size() > 1) {
             throw badBounds(
                     nested.getLast(),
-                    "bounds have one record of parameters: bound=" + nested.getLast().getName(),
-                    "Put all that the protocol is configured with into one record.");
+                    "the bounds contain a second record of parameters: "
+                            + nested.getLast().getName(),
+                    "Put all parameters of the protocol into one record.");
         }
         return new BoundsType(
                 record,
@@ -164,7 +166,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                 .findFirst();
     }
 
-    /// What a running system has of these bounds: the parameters, or all where they are not apart.
+    /// Returns the server configuration: the parameters record if there is one, otherwise the
+    /// bounds.
     public static Record configured(Record bounds) {
         return parametersOf(bounds).orElse(bounds);
     }
@@ -187,9 +190,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return type instanceof Class<?> && parts(bounds).contains(type);
     }
 
-    /// True when a claim is asked within these bounds, see [When].
-    ///
-    /// @throws MistakeException when the bounds have nothing boolean of the name that it says
+    /// Returns true if the bounds enable the claim; see [When].
     boolean allow(Record within, Class<?> claim) {
         var when = claim.getAnnotation(When.class);
         if (when == null) {
@@ -210,9 +211,10 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         }
         throw Mistake.malformed(
                 claim,
-                "@When names what is true or false of the bounds: claim=%s name=%s"
+                ("@When on the claim %s refers to %s, which is not a boolean member of"
+                                + " the bounds")
                         .formatted(claim.getSimpleName(), when.value()),
-                "Give the record of bounds a boolean component, or a method, of that name.");
+                "Add a boolean component or method with that name to the bounds record.");
     }
 
     private static Bound bound(RecordComponent component) {
@@ -223,7 +225,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         if (initial == null || !readable(element)) {
             throw badBounds(
                     component,
-                    "a bound needs a default and a readable type: bound=%s type=%s"
+                    "the bound %s has no @Default, or its type %s is not supported"
                             .formatted(component.getName(), type.getTypeName()),
                     "Write `@Default(\"3\") int %s`; bounds are int, long, boolean, String, enums, or lists of those."
                             .formatted(component.getName()));
@@ -271,15 +273,15 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                         .contains(type);
     }
 
-    /// The bounds with these settings, the defaults elsewhere.
+    /// Creates a bounds record from the settings, with defaults for the other bounds.
     ///
-    /// @throws IllegalArgumentException naming the bound that is unknown, unreadable or out of range
+    /// @throws IllegalArgumentException if a setting is unknown, invalid or out of range
     public Record read(Map<String, String> settings) {
         var known = bounds.stream().map(Bound::name).toList();
         for (var name : settings.keySet()) {
             if (!known.contains(name)) {
                 throw new IllegalArgumentException(
-                        "no such bound: wanted=%s available=%s".formatted(name, known));
+                        "no such bound: %s; choose one of %s".formatted(name, known));
             }
         }
         return read(
@@ -303,8 +305,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return Records.construct(type, given);
     }
 
-    /// What a running system is configured with when nothing is said, as written, by name: all
-    /// parameters, or what differs where the bounds have no record of them.
+    /// Returns the defaults for generated servers, by name. Without a parameters record, it
+    /// includes only those that differ from the defaults for checking.
     public Map<String, String> running() {
         var settings = new LinkedHashMap<String, String>();
         for (var bound : configuration()) {
@@ -315,7 +317,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return settings;
     }
 
-    /// What a running system is configured with: the parameters, or all bounds where they are not apart.
+    /// Returns the bounds that configure servers: the parameters if declared, otherwise all
+    /// bounds.
     public List<Bound> configuration() {
         var names =
                 Records.components(parameters().orElse(record)).stream()
@@ -324,12 +327,12 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return bounds.stream().filter(bound -> names.contains(bound.name())).toList();
     }
 
-    /// The values of these bounds by name, in the order of the header.
+    /// Returns the values of the bounds by name, in declaration order.
     public Map<String, Object> values(Record values) {
         return valuesOf(values);
     }
 
-    /// The values of any bounds by name, in the order of the header.
+    /// Returns the values of any bounds record by name, in declaration order.
     public static Map<String, Object> valuesOf(Record values) {
         var byName = new LinkedHashMap<String, Object>();
         for (var component : Records.components(values.getClass())) {
@@ -347,7 +350,9 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         var cause = thrown.getTargetException();
         return new IllegalArgumentException(
                 cause == null || cause.getMessage() == null
-                        ? record.getSimpleName() + " rejects its values: " + cause
+                        ? record.getSimpleName()
+                                + " rejected its arguments with "
+                                + (cause == null ? thrown : cause).getClass().getSimpleName()
                         : cause.getMessage(),
                 cause);
     }

@@ -6,13 +6,13 @@ import dev.ironwright.protocols.Outcome;
 
 import java.util.Optional;
 
-/// One reached cell of a local transition table, as values: what an action answered, once and for all.
+/// One cached evaluation of an action during a search: its inputs and its result.
 ///
-/// @param host the host that acted; empty for an action over the shared variables alone
-/// @param state the host's state, or the shared variables when no host acted
-/// @param read what it read beside its own state: a packet, an inbox, or the shared variables
-/// @param outcome what the search took of the answer, see [StepRunner#taken]
-/// @param answer what the action answered
+/// @param host the acting host; empty for an action on the shared variables
+/// @param state the host's state, or the shared variables if there is no host
+/// @param read the additional input: a packet, an inbox or the shared variables
+/// @param outcome the result after step constraints; see [StepRunner#taken]
+/// @param answer the result that the action returned
 public record Cell(
         Optional<HostId> host,
         Action<?> action,
@@ -21,7 +21,7 @@ public record Cell(
         Outcome<?> outcome,
         Outcome<?> answer) {
 
-    /// A cell of which the search took everything.
+    /// Creates an entry whose result no step constraint has pruned.
     public Cell(
             Optional<HostId> host,
             Action<?> action,

@@ -23,18 +23,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A claim as written: a record class and what its components range over.
+/// The declaration of a claim: its record class and the range of each quantified component.
 ///
-/// @param record the record class
-/// @param components in the order of the record's header
-/// @param witness what the witness of a [Witnessed] is chosen from
+/// @param components in declaration order
+/// @param witness the range of the witness, for a [Witnessed] claim
 public record ClaimType(
         Class<? extends Claim> record, List<Component> components, Optional<Component> witness) {
 
-    /// What the types of components mean in a model.
+    /// The model's types that are needed to classify the components of a claim.
     ///
     /// @param shared the records of shared variables
-    /// @param abstractions the states of specifications, each with the refinement that gives it
+    /// @param abstractions the refinement claim for each specification state type
     record Context(Class<?> bounds, Set<Class<?>> shared, Map<Class<?>, ClaimType> abstractions) {}
 
     /// The claim's name: the record's simple name.
@@ -52,8 +51,9 @@ public record ClaimType(
         if (!record.isRecord()) {
             throw Mistake.malformed(
                     record,
-                    "a claim must be a record: claim=" + record.getSimpleName(),
-                    "Write `record %s(…) implements …`; its components are what it ranges over."
+                    "a claim must be a record: " + record.getSimpleName(),
+                    ("Write `record %s(…) implements …`; the claim quantifies over its"
+                                    + " components.")
                             .formatted(record.getSimpleName()));
         }
         var components =
@@ -62,7 +62,7 @@ public record ClaimType(
         if (changes && !StepInvariant.class.isAssignableFrom(record)) {
             throw Mistake.malformed(
                     record,
-                    "only a step invariant sees before and after: claim=" + record.getSimpleName(),
+                    "only a step invariant can have a Change component: " + record.getSimpleName(),
                     "Use At<…> for one state, or implement StepInvariant.");
         }
         return new ClaimType((Class<? extends Claim>) record, components, witnessOf(record));
@@ -81,7 +81,7 @@ public record ClaimType(
         if (!chosen) {
             throw Mistake.malformed(
                     record,
-                    "a witness is a packet or a host: claim=%s witness=%s"
+                    "the witness of the claim %s must be a packet or a host, not %s"
                             .formatted(record.getSimpleName(), type),
                     "Write `implements Witnessed<Packet<…>>` or `Witnessed<At<…>>`.");
         }

@@ -1,32 +1,30 @@
 package dev.ironwright.protocols.model;
 
-/// What one component of a claim ranges over.
+/// The range of one quantified component of a claim, as determined by its Java type.
 public sealed interface Component {
 
-    /// Something that may be another in each state, unlike bounds and values.
+    /// A component whose value depends on the state, unlike bounds and constants.
     sealed interface OfState extends Component {}
 
-    /// The hosts of the role with this state.
+    /// Ranges over each host with this state type.
     record Hosts(Class<?> state) implements OfState {}
 
-    /// The packets in the network whose message is of this type.
+    /// Ranges over each packet in the network with this message type.
     record Packets(Class<?> message) implements OfState {}
 
-    /// All hosts of the role with this state, at once.
+    /// The collection of all hosts with this state type.
     record AllHosts(Class<?> state) implements OfState {}
 
-    /// All packets in the network whose message is of this type, at once.
+    /// The collection of all distinct packets in the network with this message type.
     record AllPackets(Class<?> message) implements OfState {}
 
     /// The same as [AllPackets], with every copy of equal packets.
     record AllCopies(Class<?> message) implements OfState {}
 
-    /// The state of a specification.
-    ///
-    /// @param refinement the claim that says which
+    /// The specification state that a refinement claim maps the current state to.
     record Abstraction(Class<?> state, ClaimType refinement) implements OfState {}
 
-    /// The hosts, each with the packets of this type that lie in the network for it.
+    /// Ranges over each host's inbox of packets with this message type.
     record Inboxes(Class<?> message) implements OfState {}
 
     /// The hosts of a role, or the shared or ghost variables, before and after a step.
@@ -38,12 +36,12 @@ public sealed interface Component {
     /// The ghost variables.
     record GhostVariables(Class<?> type) implements OfState {}
 
-    /// What has happened to the hosts and what still may.
+    /// The current crashes, partitions, clocks and fault budgets.
     record TheEnvironment() implements OfState {}
 
     /// The bounds of the exploration.
     record TheBounds() implements Component {}
 
-    /// Values: an enum's, or those that the bounds name.
+    /// Ranges over a constant domain, such as an enum or a list in the bounds.
     record Values(Parameter parameter) implements Component {}
 }

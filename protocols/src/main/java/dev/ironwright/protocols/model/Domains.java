@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableListMultimap.toImmutableListMul
 
 import com.google.common.collect.ImmutableListMultimap;
 
+import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
@@ -19,15 +20,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// What parameters range over within bounds.
+/// Resolves the values that the parameters of actions and claims range over.
 ///
-/// In this order: the bounds themselves, or the parameters in them, for a parameter of their type; the method of the bounds
-/// named by [dev.ironwright.protocols.In], or like the parameter or its plural, when it gives a
-/// collection; for a host id, the role of that name, else all hosts; what clocks show; an enum's constants; both
-/// booleans.
+/// The first applicable rule wins:
+///
+/// 1. A parameter of the bounds type has the bounds as its only value.
+/// 2. A collection in the bounds is used if it is named by [dev.ironwright.protocols.In], or
+///   has the parameter's name or its plural.
+/// 3. The type decides: the parameters record, the hosts of the role with that name (otherwise
+///   all hosts), the clock ticks, the enum constants, or both booleans.
 public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
-    /// The methods of a class that take nothing, by name. Java makes new ones each time.
+    /// Caches no-argument methods by name, because reflection copies them on every call.
     private static final ClassValue<ImmutableListMultimap<String, Method>> METHODS =
             new ClassValue<>() {
                 @Override
@@ -49,12 +53,12 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return find(parameter).orElseThrow(() -> withoutDomain(owner, parameter));
     }
 
-    /// The values that the bounds, a role, or the parameter's own type give it, when they do.
+    /// Returns the parameter's values, or empty if it has no domain.
     public Optional<List<?>> find(Parameter parameter) {
         return named(parameter).or(() -> byType(parameter));
     }
 
-    /// What a method or component of the bounds with this name says, when there is one.
+    /// Returns the value of the named member of the bounds, if it exists.
     public Optional<Object> said(String name) {
         return methods(name).findFirst().map(this::answer);
     }
@@ -94,7 +98,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "no such role: wanted=%s available=%s"
+                                        "no such role: %s; choose one of %s"
                                                 .formatted(state.getSimpleName(), roleNames())));
         return hosts.stream().filter(host -> host.role().equals(role.name())).toList();
     }
@@ -130,7 +134,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         } catch (InvocationTargetException e) {
             throw BoundsType.rejected(bounds.getClass(), e);
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("bounds cannot be read: method=" + method, e);
+            throw new IllegalStateException("cannot call the bounds method " + method.getName(), e);
         }
     }
 
@@ -169,20 +173,46 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 .orElse(hosts);
     }
 
-    private MistakeException withoutDomain(Class<?> owner, Parameter parameter) {
+    /// Claims recognize the shared variables only by the actions that use them.
+    private static MistakeException misusedSharedVariables(
+            Class<?> owner, Parameter parameter, String type) {
+        var problem =
+                Action.class.isAssignableFrom(owner)
+                        ? "the action %s declares the shared variables %s as a parameter"
+                        : "%s reads the shared variables %s, which no action uses";
+        var remedy =
+                "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…,"
+                        + " %1$s>. If they are constant, move them into the bounds.";
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,
                         Mistake.Site.of(owner, parameter.name()),
-                        "a parameter has no domain: record=%s parameter=%s type=%s wanted=one of %s"
+                        problem.formatted(owner.getSimpleName(), type),
+                        remedy.formatted(type))
+                .asException();
+    }
+
+    private MistakeException withoutDomain(Class<?> owner, Parameter parameter) {
+        if (parameter.type() instanceof Class<?> type
+                && type.isRecord()
+                && setup.shared().stream().anyMatch(type::isInstance)) {
+            return misusedSharedVariables(owner, parameter, type.getSimpleName());
+        }
+        return new Mistake(
+                        Mistake.Kind.NO_DOMAIN,
+                        Mistake.Site.of(owner, parameter.name()),
+                        ("the parameter %s.%s of type %s has no domain: the bounds"
+                                        + " have no list with any of the names %s")
                                 .formatted(
                                         owner.getSimpleName(),
                                         parameter.name(),
                                         parameter.type().getTypeName(),
                                         parameter.domainNames()),
                         parameter.type() == Clock.class
-                                ? "Give the setup `.clocks(…)`: no host has a clock without it."
-                                : "Give the record of bounds a method of that name that returns a"
-                                        + " list of the values, or name one with @In(\"…\").")
+                                ? "Add `.clocks(…)` to the setup; hosts have no clocks"
+                                        + " by default."
+                                : "Add a method with one of these names to the bounds"
+                                        + " record that returns the list of values, or refer to"
+                                        + " an existing method with @In(\"…\").")
                 .asException();
     }
 }

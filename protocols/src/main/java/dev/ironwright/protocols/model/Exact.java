@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Arithmetic that throws an `ArithmeticException` where Java's own loses digits, beside what [Math]
-/// has of it. The loader puts it in place of the casts and sums of a model.
+/// Overflow-checked casts and sums that [Math] lacks. They throw `ArithmeticException`, and the
+/// loader substitutes them for the unchecked operations in a model.
 public final class Exact {
 
     private Exact() {}
@@ -94,7 +94,7 @@ public final class Exact {
 
     private static int within(int value, int least, int most, String type) {
         if (value < least || value > most) {
-            throw new ArithmeticException("%s overflow: value=%d".formatted(type, value));
+            throw new ArithmeticException("%s overflow: %d is out of range".formatted(type, value));
         }
         return value;
     }
@@ -103,7 +103,7 @@ public final class Exact {
     private static double within(double value, double least, double beyond, String type) {
         double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
         if (!(whole >= least && whole < beyond)) {
-            throw new ArithmeticException("%s overflow: value=%s".formatted(type, value));
+            throw new ArithmeticException("%s overflow: %s is out of range".formatted(type, value));
         }
         return value;
     }

@@ -15,13 +15,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/// A model with hosts: its setup within bounds, and every action with every parameter.
+/// A model instantiated with concrete bounds, ready to be checked.
 ///
-/// @param hosts role by role in the order of the setup
-/// @param actions one for each action record and tuple of parameters, in a fixed order
-/// @param domains what the parameters of actions and claims range over
+/// @param hosts all hosts, grouped by role in setup order
+/// @param actions each action with each combination of parameter values, in a fixed order
+/// @param domains the domains of the parameters of actions and claims
 public record Instance(
         Model model,
         Record bounds,
@@ -30,7 +31,7 @@ public record Instance(
         List<BoundAction> actions,
         Domains domains) {
 
-    /// An action record with its parameters, and its type.
+    /// An action with concrete parameter values, and its declaration.
     public record BoundAction(ActionType type, Action<?> action) {}
 
     static Instance of(Model written, Record bounds, Optional<Network> network) {
@@ -75,16 +76,19 @@ public record Instance(
         } catch (InvocationTargetException e) {
             throw BoundsType.rejected(model.type(), e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(e.getMessage() + " within " + bounds, e);
+            var settings = new StringJoiner(" ", " (bounds: ", ")").setEmptyValue("");
+            BoundsType.valuesOf(bounds)
+                    .forEach((name, value) -> settings.add(name + "=" + BoundsType.setting(value)));
+            throw new IllegalArgumentException(e.getMessage() + settings, e);
         } catch (AssertionError e) {
             throw failedAssertion(model, e);
         } catch (ReflectiveOperationException e) {
             throw Mistake.malformed(
                     model.type(),
-                    "a protocol has a constructor without parameters: class="
+                    "the protocol class needs a no-argument constructor: "
                             + model.type().getSimpleName(),
-                    "Keep everything that varies in the bounds; it is a nested static or top"
-                            + " class.");
+                    "Declare it as a top-level or static nested class, and move"
+                            + " constructor parameters into the bounds.");
         }
     }
 
@@ -115,24 +119,25 @@ public record Instance(
         return RepeatedSettings.in(() -> setup(model, bounds));
     }
 
-    /// The same where clocks go on to this tick, however far the setup lets them.
+    /// Returns a copy whose clocks run to the tick `last`, overriding the setup.
     public Instance withClocksTo(int last) {
         var skew = setup.faults().clocks().map(Faults.Clocks::skew).orElse(last);
         return of(model, bounds, setup.clocks(last, skew));
     }
 
-    /// The same with only these claims; constraints and final states stay.
+    /// Returns a copy with only the named claims, plus all constraints and terminal-state
+    /// claims.
     ///
-    /// @throws IllegalArgumentException naming the claims there are when one is unknown
+    /// @throws IllegalArgumentException if a name is unknown
     public Instance claiming(List<String> names) {
         return new Instance(model.claiming(names), bounds, setup, hosts, actions, domains);
     }
 
-    /// The same with another value of one bound.
+    /// Returns a copy with one bound changed.
     ///
-    /// @param value as it is written on the command line
-    /// @throws IllegalArgumentException when it is unknown, unreadable or out of range
-    /// @throws MistakeException when the protocol is badly written
+    /// @param value the new value, in command-line syntax
+    /// @throws IllegalArgumentException if the setting is unknown, invalid or out of range
+    /// @throws MistakeException if the protocol is malformed
     public Instance with(String bound, String value) {
         var settings = new LinkedHashMap<String, String>();
         model.bounds()
@@ -142,8 +147,8 @@ public record Instance(
         return model.within(settings, Optional.of(setup.network()));
     }
 
-    /// The same with more hosts of the roles that there are. They may have any numbers, as programs
-    /// have that are clients of running servers.
+    /// Returns a copy with additional hosts in existing roles. Their indexes may be arbitrary,
+    /// like those of the clients of running servers.
     public Instance joinedBy(Collection<HostId> more) {
         var all = new ArrayList<HostId>();
         for (var role : setup.roles()) {
@@ -155,18 +160,18 @@ public record Instance(
         return of(model, bounds, setup, all);
     }
 
-    /// What the host at this place in [#hosts] knows; -1 stands for an action of no host.
+    /// Returns the [Local] of the host at this index in [#hosts], or of a global action for -1.
     public Local local(int host) {
         return new Place(this, host < 0 ? StepRunner.SHARED : hosts.get(host));
     }
 
-    /// The role of the host at this place in [#hosts].
+    /// Returns the role of the host at this index in [#hosts].
     public Setup.Role<?> role(int host) {
         var name = hosts.get(host).role();
         return setup.roles().stream().filter(r -> r.name().equals(name)).findFirst().orElseThrow();
     }
 
-    /// The place of a host in [#hosts], or -1 when there is no such host.
+    /// Returns the index of a host in [#hosts], or -1 if it does not exist.
     public int indexOf(HostId host) {
         return hosts.indexOf(host);
     }

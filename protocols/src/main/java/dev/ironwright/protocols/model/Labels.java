@@ -3,9 +3,9 @@ package dev.ironwright.protocols.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How actions and claims are written in reports: `Propose(value=red)`, without the bounds.
+/// Formats actions and claims for reports, as in `Propose(value=red)`.
 ///
-/// @param bounds the record of bounds, which every reader knows already
+/// @param bounds the bounds type; components of this type are omitted
 public record Labels(Class<? extends Record> bounds) {
 
     /// A parameter and its value.

@@ -2,25 +2,25 @@ package dev.ironwright.protocols.model;
 
 import java.util.Optional;
 
-/// A modeller's mistake: what is wrong, where, and what it usually comes from.
+/// An error in a user's model, with its location and a suggested fix.
 ///
-/// @param what the rule that was broken, with the offending values
-/// @param usualCause how this usually comes about and what to do
+/// @param what a description of the problem
+/// @param usualCause the likely cause and its remedy
 public record Mistake(Kind kind, Site site, String what, String usualCause) {
 
-    /// What sort of mistake it is.
+    /// The categories of modelling error.
     public enum Kind {
-        /// The nested records do not say a protocol.
+        /// The declarations do not form a valid protocol.
         MALFORMED,
-        /// A `where`, a constraint or a role without hosts leaves nothing to begin with.
+        /// A `where` condition, a constraint or an empty role excludes all initial states.
         NO_INITIAL_STATE,
-        /// A state or message that can change after it was handed over.
+        /// A state or message is mutable.
         MUTABLE_STATE,
         /// A static field that can change.
         STATIC_MUTABLE,
         /// A clock, randomness, a thread or input and output in a step.
         IMPURE,
-        /// A step that answers differently when asked again.
+        /// A step returns different results for the same arguments.
         UNSTABLE,
         /// `equals` that does not compare values.
         IDENTITY_EQUALS,
@@ -29,18 +29,18 @@ public record Mistake(Kind kind, Site site, String what, String usualCause) {
         CLAIM_THREW,
         NO_SUCH_HOST,
         BAD_BOUNDS,
-        /// What is declared interchangeable is not.
+        /// A declared symmetry does not hold.
         NOT_SYMMETRIC,
         NO_DOMAIN
     }
 
-    /// Where it is.
+    /// The source location of a modelling error, and the step that triggered it, if any.
     ///
-    /// @param type the class, by its binary name
+    /// @param type the binary name of the class
     /// @param member the method, field or record component, or empty
-    /// @param line the line in the file of `type`, or 0 when only `type` and `member` are known
-    /// @param action the action and its parameters, when a step was being taken
-    /// @param state the host and its state, when a step was being taken
+    /// @param line the line number, or 0 if unknown
+    /// @param action the action and its parameters
+    /// @param state the acting host and its state
     public record Site(
             String type, String member, int line, Optional<String> action, Optional<String> state) {
 
@@ -53,12 +53,12 @@ public record Mistake(Kind kind, Site site, String what, String usualCause) {
         }
     }
 
-    /// Throws this mistake.
+    /// Wraps this error in an exception.
     public MistakeException asException() {
         return new MistakeException(this);
     }
 
-    /// A mistake in how the records of a protocol are written.
+    /// Returns an exception for an invalid declaration in `type`.
     public static MistakeException malformed(Class<?> type, String what, String usualCause) {
         return new Mistake(Kind.MALFORMED, Site.of(type), what, usualCause).asException();
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.protocols.model;
 
-/// Carries a [Mistake] to whoever reports it.
+/// Thrown when a user's model contains an error, which [#mistake] describes.
 public final class MistakeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -12,7 +12,7 @@ public final class MistakeException extends RuntimeException {
         this.mistake = mistake;
     }
 
-    /// As above, when something was thrown.
+    /// Creates an exception for an error that was detected through `cause`.
     public MistakeException(Mistake mistake, Throwable cause) {
         super(mistake.what() + " (" + mistake.site().type() + ")", cause);
         this.mistake = mistake;

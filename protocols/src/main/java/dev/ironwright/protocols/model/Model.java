@@ -26,13 +26,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A protocol class as read: everything that its nesting says.
+/// The declarations of a protocol class, discovered by reflection. All lists are sorted by
+/// name.
 ///
 /// @param type the protocol class
-/// @param actions sorted by name
-/// @param claims sorted by name, but for those that say which steps a search takes
-/// @param limits which steps a search takes, sorted by name
-/// @param pictures how a state looks, sorted by name; no search asks them
+/// @param claims all claims except step constraints
+/// @param limits the step constraints
+/// @param pictures the state visualizations, which the search ignores
 /// @param protocol the object whose `setup` is called; a default instance if empty
 public record Model(
         Class<? extends Protocol<?>> type,
@@ -64,7 +64,7 @@ public record Model(
         this(type, bounds, actions, claims, limits, List.of());
     }
 
-    /// A model whose steps are all taken.
+    /// A model without step constraints or pictures.
     public Model(
             Class<? extends Protocol<?>> type,
             BoundsType bounds,
@@ -75,21 +75,21 @@ public record Model(
 
     /// Reads a protocol class.
     ///
-    /// @throws MistakeException when the nested records do not say a protocol
+    /// @throws MistakeException if the protocol is malformed
     public static Model of(Class<?> type) {
         return of(type, List.of());
     }
 
     /// Reads a protocol class.
     ///
-    /// @param beside actions, claims and pictures that count as if they were nested in it
-    /// @throws MistakeException when the records do not say a protocol
+    /// @param beside additional actions, claims and pictures to treat as nested in it
+    /// @throws MistakeException if the protocol is malformed
     @SuppressWarnings("unchecked")
     public static Model of(Class<?> type, List<Class<?>> beside) {
         if (!Protocol.class.isAssignableFrom(type)) {
             throw Mistake.malformed(
                     type,
-                    "a protocol implements Protocol: class=" + type.getSimpleName(),
+                    "the class does not implement Protocol: " + type.getSimpleName(),
                     "Write `public final class %s implements Protocol<Bounds>`."
                             .formatted(type.getSimpleName()));
         }
@@ -98,7 +98,7 @@ public record Model(
         if (!bounds.isRecord()) {
             throw Mistake.malformed(
                     type,
-                    "the bounds of a protocol are a record: bounds=" + bounds.getSimpleName(),
+                    "the bounds type of a protocol must be a record: " + bounds.getSimpleName(),
                     "Write `implements Protocol<%s.Bounds>` and a nested `record Bounds(…)`."
                             .formatted(type.getSimpleName()));
         }
@@ -188,12 +188,12 @@ public record Model(
         return wanted.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 
-    /// The model's name: the class name in small letters with hyphens, such as `two-phase-commit`.
+    /// Returns the class name in kebab case, such as `two-phase-commit`.
     public String name() {
         return nameOf(type);
     }
 
-    /// The name of the model that this class would be.
+    /// Returns the model name for a protocol class.
     public static String nameOf(Class<?> type) {
         if (type.isAnonymousClass()) {
             var parent = type.getSuperclass();
@@ -202,19 +202,18 @@ public record Model(
         return CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, type.getSimpleName());
     }
 
-    /// The model with hosts: within the bounds that these settings give, the defaults elsewhere.
+    /// Instantiates the model with the given settings, and defaults for the other bounds.
     ///
-    /// @param network another network than the protocol's own, when wanted
-    /// @throws IllegalArgumentException when a setting is unknown, unreadable or out of range
-    /// @throws MistakeException when the protocol is badly written
+    /// @param network overrides the protocol's network, if present
+    /// @throws IllegalArgumentException if a setting is unknown, invalid or out of range
+    /// @throws MistakeException if the protocol is malformed
     public Instance within(Map<String, String> settings, Optional<Network> network) {
         return Instance.of(this, bounds.read(settings), network);
     }
 
-    /// The model with hosts, within these bounds.
+    /// Instantiates the model with a value of its bounds record.
     ///
-    /// @param bounds of the protocol's own type
-    /// @throws MistakeException when the protocol is badly written
+    /// @throws MistakeException if the protocol is malformed
     public Instance within(Record bounds) {
         return Instance.of(this, bounds, Optional.empty());
     }
@@ -225,8 +224,8 @@ public record Model(
                 type, bounds, actions, claims, limits, pictures, Optional.of(type.cast(instance)));
     }
 
-    /// True of an action that is there for the search alone: it reads the bounds although the protocol
-    /// has parameters apart from them. It is not generated.
+    /// Returns true for an action that is omitted from generated code because it reads the
+    /// search bounds, in a protocol that declares a separate parameters record.
     public boolean isOfSearch(ActionType action) {
         return bounds.parameters().isPresent()
                 && action.parameters().stream().anyMatch(p -> p.type() == bounds.record());
@@ -242,9 +241,10 @@ public record Model(
         return claims.stream().filter(claim -> claim.name().equals(name)).findFirst();
     }
 
-    /// The model with only these claims; constraints and final states stay.
+    /// Returns a copy with only the named claims, plus all constraints and terminal-state
+    /// claims.
     ///
-    /// @throws IllegalArgumentException naming the claims there are when one is unknown
+    /// @throws IllegalArgumentException if a name is unknown
     public Model claiming(List<String> names) {
         checkThere(names);
         return keeping(claim ->
@@ -253,16 +253,17 @@ public record Model(
                         || names.contains(claim.name()));
     }
 
-    /// The model with only these goals, or with all of them when none are named.
+    /// Returns a copy with only the named reachability goals, or all goals if the list is
+    /// empty.
     ///
-    /// @throws IllegalArgumentException naming the claims there are when one is unknown
+    /// @throws IllegalArgumentException if a name is unknown
     public Model aiming(List<String> goals) {
         checkThere(goals);
         return keeping(claim ->
                 goals.isEmpty() || !claim.is(Reachable.class) || goals.contains(claim.name()));
     }
 
-    /// The model with those of its claims that are asked within these bounds, see [When].
+    /// Returns a copy with the claims that these bounds enable; see [When].
     Model asking(Record within) {
         var asked = keeping(claim -> bounds.allow(within, claim.record()));
         return asked.limitedBy(
@@ -288,7 +289,7 @@ public record Model(
         for (var name : names) {
             if (claim(name).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "no such property: wanted=%s available=%s"
+                        "no such property: %s; choose one of %s"
                                 .formatted(name, claims.stream().map(ClaimType::name).toList()));
             }
         }

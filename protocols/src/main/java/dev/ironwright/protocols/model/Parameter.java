@@ -7,11 +7,9 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 
-/// A record component of an action or claim that ranges over values.
+/// A record component of an action or claim that ranges over a constant domain.
 ///
-/// @param name the component's name
-/// @param type the component's type
-/// @param in the name of its domain, when an [In] says it
+/// @param in the name of the domain, if given by [In]
 public record Parameter(String name, Type type, Optional<String> in) {
 
     static Parameter of(RecordComponent component) {
@@ -21,7 +19,7 @@ public record Parameter(String name, Type type, Optional<String> in) {
                 Optional.ofNullable(component.getAnnotation(In.class)).map(In::value));
     }
 
-    /// The names under which its domain is looked for, best first.
+    /// Returns the candidate names of the domain, in lookup order.
     public List<String> domainNames() {
         return in.map(List::of).orElseGet(() -> List.of(name, name + "s", name + "es"));
     }

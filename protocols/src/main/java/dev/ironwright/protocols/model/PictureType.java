@@ -4,9 +4,9 @@ import dev.ironwright.protocols.Picture;
 
 import java.util.List;
 
-/// A part of the picture of a state as written: a record class and what its components range over.
+/// The declaration of a state visualization: its record class and the range of each component.
 ///
-/// @param components in the order of the record's header; the first says what it is a picture of
+/// @param components in declaration order; the first is the subject of the picture
 public record PictureType(Class<? extends Picture> record, List<Component> components) {
 
     /// The record's simple name.
@@ -19,8 +19,9 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
         if (!record.isRecord()) {
             throw Mistake.malformed(
                     record,
-                    "a picture must be a record: picture=" + record.getSimpleName(),
-                    "Write `record %s(…) implements Picture`; its components are what it shows."
+                    "a picture must be a record: " + record.getSimpleName(),
+                    ("Write `record %s(…) implements Picture`; its components select"
+                                    + " the parts of the state to draw.")
                             .formatted(record.getSimpleName()));
         }
         var components =
@@ -30,9 +31,10 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
         if (components.stream().anyMatch(PictureType::isUnseen)) {
             throw Mistake.malformed(
                     record,
-                    "a picture is one of a single state: picture=" + record.getSimpleName(),
-                    "Use At<…>, Packet<…>, Hosts<…>, Packets<…> or the variables; it sees neither"
-                            + " what was before a step nor the state of a specification.");
+                    "a picture cannot have a Change or a specification state as a component: "
+                            + record.getSimpleName(),
+                    "Use At<…>, Packet<…>, Hosts<…>, Packets<…>, or the shared or"
+                            + " ghost variables.");
         }
         return new PictureType((Class<? extends Picture>) record, components);
     }

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// Builds and takes apart records of a model by reflection.
+/// Constructs records and reads their components by reflection.
 public final class Records {
 
     private static final ClassValue<Constructor<?>> CONSTRUCTORS =
@@ -23,7 +23,7 @@ public final class Records {
                 }
             };
 
-    /// Java makes new ones each time, and each has to find its accessor anew.
+    /// Cached because reflection copies the components on every call.
     private static final ClassValue<List<RecordComponent>> COMPONENTS =
             new ClassValue<>() {
                 @Override
@@ -55,7 +55,7 @@ public final class Records {
         } catch (InvocationTargetException e) {
             throw BoundsType.rejected(constructor.getDeclaringClass(), e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("record cannot be built: " + constructor, e);
+            throw new IllegalStateException("cannot instantiate " + constructor.getName(), e);
         }
     }
 
@@ -75,7 +75,7 @@ public final class Records {
             constructor.setAccessible(true);
             return constructor;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("record cannot be built: record=" + record, e);
+            throw new IllegalStateException(record.getName() + " has no canonical constructor", e);
         }
     }
 
@@ -91,7 +91,8 @@ public final class Records {
             accessor.setAccessible(true);
             return accessor.invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("component cannot be read: " + component, e);
+            throw new IllegalStateException(
+                    "cannot read the record component " + component.getName(), e);
         }
     }
 

@@ -11,18 +11,19 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 
-/// A [StepConstraint] as written: a record class and what its components are of a step.
+/// The declaration of a [StepConstraint]: its record class and the part of a step that each
+/// component is bound to.
 ///
-/// @param components in the order of the record's header
+/// @param components in declaration order
 public record StepLimit(Class<? extends StepConstraint> record, List<Seen> components) {
 
-    /// What one component is of a step.
+    /// The part of a step that a component of a step constraint is bound to.
     sealed interface Seen {
 
         /// The action, when it is of this type.
         record TheAction(Class<?> type) implements Seen {}
 
-        /// What the step moves or writes, when it is of this type.
+        /// The state of this type before and after the step.
         record TheChange(Class<?> state) implements Seen {}
 
         /// The packet that is received, when its message is of this type.
@@ -42,8 +43,9 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
         if (!record.isRecord()) {
             throw Mistake.malformed(
                     record,
-                    "a claim must be a record: claim=" + record.getSimpleName(),
-                    "Write `record %s(…) implements StepConstraint`; its components are what it sees."
+                    "a claim must be a record: " + record.getSimpleName(),
+                    ("Write `record %s(…) implements StepConstraint`; its components"
+                                    + " select the parts of the step to test.")
                             .formatted(record.getSimpleName()));
         }
         return new StepLimit(
@@ -70,11 +72,11 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
         }
         throw Mistake.malformed(
                 component.getDeclaringRecord(),
-                "a step constraint sees one step: claim=%s component=%s"
+                "the step constraint %s has an unsupported component: %s"
                         .formatted(
                                 component.getDeclaringRecord().getSimpleName(),
                                 component.getName()),
-                "Its components are an action, a Change<…>, a Packet<…> or the bounds; what is to"
-                        + " be true of whole states says a Constraint.");
+                "Use an action, a Change<…>, a Packet<…> or the bounds. To constrain"
+                        + " whole states, implement Constraint instead.");
     }
 }

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Runs the steps of a model: what an action answers, and what a search takes of it.
+/// Evaluates a model's actions and applies its step constraints to the results.
 public final class StepRunner {
 
     /// Stands for the shared variables where a host would.
@@ -43,9 +43,9 @@ public final class StepRunner {
         this.limits = List.copyOf(limits);
     }
 
-    /// One possible step.
+    /// A candidate transition to test against the step constraints.
     ///
-    /// @param read the packet, inbox, host or shared variables that the action reads beside its own state
+    /// @param read the action's additional input: a packet, inbox, host or the shared variables
     private record Possible(
             Action<?> action, Object state, Object read, HostId self, Move<?> move) {
 
@@ -76,9 +76,9 @@ public final class StepRunner {
         }
     }
 
-    /// What an action answers, whatever a search takes of it.
+    /// Evaluates an action without applying step constraints.
     ///
-    /// @param read the packet, inbox, host or shared variables that the action reads beside its own state
+    /// @param read the action's additional input: a packet, inbox, host or the shared variables
     @SuppressWarnings({"unchecked", "rawtypes"})
     public static Outcome<?> answer(Action<?> action, Object state, Object read, Local at) {
         return switch (action) {
@@ -92,9 +92,9 @@ public final class StepRunner {
         };
     }
 
-    /// What a search takes of an answer: what no [StepConstraint] leaves out.
+    /// Removes the transitions that violate a [StepConstraint] from an action's result.
     ///
-    /// @throws MistakeException when a constraint throws
+    /// @throws MistakeException if a constraint throws
     public Outcome<?> taken(
             Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
         if (limits.isEmpty()) {
@@ -154,7 +154,7 @@ public final class StepRunner {
         return Optional.of(Records.construct(limit.record(), values));
     }
 
-    private static boolean holds(StepConstraint constraint) {
+    private boolean holds(StepConstraint constraint) {
         try {
             return constraint.holds();
         } catch (MistakeException e) {
@@ -164,13 +164,18 @@ public final class StepRunner {
         }
     }
 
-    private static Mistake threw(StepConstraint constraint, Throwable thrown) {
+    private Mistake threw(StepConstraint constraint, Throwable thrown) {
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
                 Mistake.Site.of(constraint.getClass(), "holds"),
-                "a claim threw %s: claim=%s message=%s"
+                "the step constraint %s threw %s%s"
                         .formatted(
-                                thrown.getClass().getSimpleName(), constraint, thrown.getMessage()),
-                UsualCause.of(thrown, "A case that the claim does not expect."));
+                                new Labels(bounds.getClass()).of(constraint),
+                                thrown.getClass().getSimpleName(),
+                                thrown.getMessage() == null ? "" : ": " + thrown.getMessage()),
+                UsualCause.of(
+                        thrown,
+                        "The constraint does not handle this step. Make holds() return a"
+                                + " result for every step."));
     }
 }

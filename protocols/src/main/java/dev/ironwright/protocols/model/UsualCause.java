@@ -4,21 +4,20 @@ import dev.ironwright.protocols.NotOneHostException;
 
 import java.util.Locale;
 
-/// How what a model's code throws usually comes about, where the exception tells.
+/// Suggests a cause and remedy for common exceptions thrown by model code.
 public final class UsualCause {
 
     private static final String OVERFLOW =
-            "A number outgrows its type: bound it by a guard or a Constraint, or use long. Where"
-                    + " wrapping is meant, as in a hash, mask the result: (a * 31 + b) & 0xffff.";
+            "A number overflowed its type. Limit it with a guard or a Constraint, or"
+                    + " use long. If wrap-around is intended, as in a hash, mask the result: (a"
+                    + " * 31 + b) & 0xffff.";
 
     private static final String ASSERTION =
             "An assert statement of the model failed. Correct the protocol or the assertion.";
 
     private UsualCause() {}
 
-    /// The cause of what was thrown.
-    ///
-    /// @param otherwise the answer where the exception does not tell
+    /// Returns advice for the exception, or `otherwise` if it is not a recognized kind.
     public static String of(Throwable thrown, String otherwise) {
         return switch (thrown) {
             case NotOneHostException notOne -> notOne.usualCause();

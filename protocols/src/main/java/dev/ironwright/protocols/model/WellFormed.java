@@ -9,13 +9,11 @@ import dev.ironwright.protocols.Specification;
 import dev.ironwright.protocols.model.StepLimit.Seen;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Refuses actions and claims about what the setup has not: such a claim would be true of nothing.
-///
-/// @param setup the hosts and variables that there are
+/// Validates a model against its setup. For example, it rejects a claim about an undeclared
+/// role, which would hold vacuously.
 record WellFormed(Setup setup) {
 
     void check(Model model) {
@@ -24,9 +22,10 @@ record WellFormed(Setup setup) {
             if (!names.add(role.name())) {
                 throw Mistake.malformed(
                         model.type(),
-                        "two roles have one name: role=" + role.name(),
-                        "Start the hosts of a role by one `hosts(…)`, whose start may look at"
-                                + " `at.index()`; give the states of two roles two names.");
+                        "two roles have the same name: " + role.name(),
+                        "Declare each role with one `hosts(…)` call, and use"
+                                + " `at.index()` to vary the initial state. Give the state"
+                                + " records of different roles different names.");
             }
         }
         if (Specification.class.isAssignableFrom(model.type())) {
@@ -37,8 +36,8 @@ record WellFormed(Setup setup) {
         if (Capacity.of(setup).isPresent() && !setup.network().consumes()) {
             throw Mistake.malformed(
                     model.type(),
-                    "channels cannot have a capacity on a network that keeps delivered packets:"
-                            + " network="
+                    "channels cannot have a capacity on a network that keeps"
+                            + " delivered packets: "
                             + setup.network().label(),
                     "Choose another network, such as `.over(Network.ORDERED)`, or remove"
                             + " `.capacity(…)`.");
@@ -66,12 +65,14 @@ record WellFormed(Setup setup) {
                 || setup.faults().happen()) {
             throw Mistake.malformed(
                     type,
-                    "a specification is one state machine: class=%s hosts=%d states=%d"
+                    ("the specification %s must consist of shared variables only"
+                                    + " (roles: %d, initial shared values: %d)")
                             .formatted(
                                     type.getSimpleName(),
                                     setup.roles().size(),
                                     setup.shared().size()),
-                    "Its setup has `.shared(…)` alone: no hosts, ghost variables or faults.");
+                    "Declare its state with `.shared(…)`, and remove all hosts, ghost"
+                            + " variables and faults from its setup.");
         }
     }
 
@@ -81,11 +82,11 @@ record WellFormed(Setup setup) {
         if (same > 1 || roles().noneMatch(crashes.state()::equals)) {
             throw Mistake.malformed(
                     model.type(),
-                    "what survives a crash is said once for a role: state=%s available=%s"
+                    "crashes of %s are declared twice or for an unknown role (roles: %s)"
                             .formatted(crashes.state().getSimpleName(), names(roles())),
                     same > 1
                             ? "Remove one of the calls, or list both outcomes with `crashesOneOf`."
-                            : "Give `crashes` the state with which the setup declares a role.");
+                            : "Pass `crashes` the same state class as `hosts(…)`.");
         }
     }
 
@@ -96,10 +97,10 @@ record WellFormed(Setup setup) {
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
                             Mistake.Site.of(model.type(), "setup"),
-                            "clocks that may never differ never tick: skew=0 last=%d hosts=%d"
+                            ("clocks with a skew of 0 can never advance (last tick: %d, hosts: %d)")
                                     .formatted(clocks.last(), hosts),
-                            "Clocks tick one after the other, so that even the best are a tick"
-                                    + " apart for a while: the least skew is 1.")
+                            "Clocks tick one at a time, so they must be allowed to"
+                                    + " differ. Use a skew of at least 1.")
                     .asException();
         }
     }
@@ -109,8 +110,8 @@ record WellFormed(Setup setup) {
         if (reads && type.isOfNoHost()) {
             throw Mistake.malformed(
                     type.record(),
-                    "an action of no host reads no clock: action=" + type.name(),
-                    "Clocks belong to hosts: let a host act, with HostSharedAction.");
+                    "an action without a host cannot read a clock: " + type.name(),
+                    "Only hosts have clocks. Implement HostSharedAction instead.");
         }
     }
 
@@ -119,36 +120,42 @@ record WellFormed(Setup setup) {
         if (moved().noneMatch(each -> type.state().isAssignableFrom(each))) {
             throw Mistake.malformed(
                     type.record(),
-                    "an action moves the state of a role: action=%s state=%s available=%s"
+                    "the action %s changes the state %s, but the setup declares %s"
                             .formatted(type.name(), type.state().getSimpleName(), names(moved())),
-                    "The setup has no hosts with this state, or the action names another record.");
+                    "Add hosts with this state to the setup, or correct the action's"
+                            + " type argument.");
         }
         type.other()
                 .filter(other -> roles().noneMatch(other::isAssignableFrom))
                 .ifPresent(other -> {
                     throw Mistake.malformed(
                             type.record(),
-                            "an action takes part with a host of a role: action=%s state=%s available=%s"
+                            ("the action %s reads hosts with the state %s, but the"
+                                            + " setup declares %s")
                                     .formatted(type.name(), other.getSimpleName(), names(roles())),
-                            "The setup has no hosts with this state, or the action names another"
-                                    + " record.");
+                            "Add hosts with this state to the setup, or correct the"
+                                    + " action's type argument.");
                 });
         type.shared().ifPresent(shared -> checkShared(type, shared));
         var network = setup.network();
         if (ReadInbox.class.isAssignableFrom(type.record()) && network.consumes()) {
             throw Mistake.malformed(
                     type.record(),
-                    "an inbox is read over the network that keeps everything: action=%s network=%s"
+                    ("the ReadInbox action %s requires the duplicating network, but"
+                                    + " the network is %s")
                             .formatted(type.name(), network.label()),
-                    "Over this network delivery consumes: use Receive and remember in the host.");
+                    "This network removes delivered packets. Use Receive, and store"
+                            + " the messages in the host state.");
         }
         if (ReadInbox.class.isAssignableFrom(type.record()) && setup.faults().partitions() > 0) {
             throw Mistake.malformed(
                     type.record(),
-                    "an inbox does not say what arrived before a partition: action=%s partitions=%d"
+                    ("the ReadInbox action %s cannot be combined with network"
+                                    + " partitions (the setup allows %d)")
                             .formatted(type.name(), setup.faults().partitions()),
-                    "Use Receive and remember in the host, or allow no partitions: over the network"
-                            + " that keeps everything any packet may be late as it is.");
+                    "Use Receive and store the messages in the host state, or remove"
+                            + " the partitions: the duplicating network already allows"
+                            + " arbitrary delays.");
         }
     }
 
@@ -156,9 +163,9 @@ record WellFormed(Setup setup) {
         if (setup.shared().isEmpty() || !setup.shared().stream().allMatch(shared::isInstance)) {
             throw Mistake.malformed(
                     type.record(),
-                    "an action reads the shared variables: action=%s shared=%s available=%s"
+                    ("the action %s reads the shared variables %s, but the setup" + " declares %s")
                             .formatted(type.name(), shared.getSimpleName(), names(variables())),
-                    "Give the setup `.shared(new %s(…))`.".formatted(shared.getSimpleName()));
+                    "Add `.shared(new %s(…))` to the setup.".formatted(shared.getSimpleName()));
         }
     }
 
@@ -174,13 +181,13 @@ record WellFormed(Setup setup) {
     private MistakeException aboutNothing(Class<?> claim, Class<?> about) {
         return Mistake.malformed(
                 claim,
-                "a claim is about what there is: claim=%s about=%s available=%s"
+                "the claim %s refers to %s, but the setup declares %s"
                         .formatted(
                                 claim.getSimpleName(),
                                 about.getSimpleName(),
                                 names(Stream.concat(roles(), variables()))),
-                "At and Change take the state with which the setup declares a role, and"
-                        + " no subtype of it; or the setup lacks these variables.");
+                "For At and Change, use the state class passed to `hosts(…)`, not a"
+                        + " subtype. Declare shared or ghost variables in the setup.");
     }
 
     /// The type that a component is about, when nothing in the setup has it.
@@ -222,7 +229,8 @@ record WellFormed(Setup setup) {
         return Stream.concat(setup.shared().stream(), setup.ghost().stream()).map(Object::getClass);
     }
 
-    private static List<String> names(Stream<Class<?>> types) {
-        return types.map(Class::getSimpleName).distinct().toList();
+    private static String names(Stream<Class<?>> types) {
+        var names = types.map(Class::getSimpleName).distinct().toList();
+        return names.isEmpty() ? "none" : "only " + String.join(", ", names);
     }
 }

@@ -1,7 +1,5 @@
-/// Reads a protocol class: its actions, claims and bounds, and what they range over within bounds.
-///
-/// [Model] is what nesting says, [Instance] is a model with hosts, [Mistake] is what a modeller got
-/// wrong. Nothing here runs a step.
+/// The reflective representation of a protocol. [Model] holds its declarations, [Instance]
+/// binds them to concrete bounds, and [Mistake] describes a modelling error.
 @NullMarked
 package dev.ironwright.protocols.model;
 

@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What was explored whole, and what the published protocol does not survive.
+/// Checks Viewstamped Replication exhaustively, and reproduces a known bug in the published
+/// protocol.
 class ViewstampedReplicationTest {
 
     @ParameterizedTest

@@ -76,7 +76,7 @@ class WritingWindowTest {
         window.focused("#new-name");
         write(window, "#new-name", "class");
         window.press(KeyCode.ENTER);
-        window.until("why not", () -> problem(window).contains("no name in Java"));
+        window.until("why not", () -> problem(window).contains("not a valid Java identifier"));
         write(window, "#new-name", "runs");
         window.press(KeyCode.ENTER);
         window.until("the new name", () -> window.text().contains("{ return runner.runs; }"));

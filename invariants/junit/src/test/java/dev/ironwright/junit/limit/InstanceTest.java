@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// A check uses the object that it is given.
+/// Tests that a JUnit check uses the field values of the protocol object passed to it.
 class InstanceTest {
 
     private enum Key {

@@ -10,7 +10,7 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
 
-/// Holds if it starts below 3.
+/// A test protocol whose invariant holds only if its initial value is below 3.
 class Limit implements Protocol<Limit.Bounds> {
     private final int start;
 

@@ -30,10 +30,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Walks through everything that states, messages, bounds and parameters are made of, and finds
-/// what is no value.
-///
-/// A record that serves a step for its own computing alone is not among these, and may hold anything.
+/// Finds mutable types, and types without value equality, in a model's states, messages, bounds
+/// and action parameters. Types that are used only inside a step are not checked.
 final class CarriedTypes {
 
     private static final List<Class<?>> SAYING_TYPES =
@@ -95,13 +93,12 @@ final class CarriedTypes {
     /// What is no value itself is reported where it is declared, else where it is used.
     private void report(Class<?> owner, String member, Class<?> type, TypeProblem flaw) {
         var itself = member.isEmpty() && values.own().contains(type);
-        var part =
-                member.isEmpty() ? "" : " component=%s.%s".formatted(owner.getSimpleName(), member);
+        var part = member.isEmpty() ? "" : " in %s.%s".formatted(owner.getSimpleName(), member);
         mistakes.add(
                 new Mistake(
                         flaw.kind(),
                         Mistake.Site.of(itself ? type : owner, member),
-                        "%s:%s type=%s".formatted(flaw.rule(), part, type.getSimpleName()),
+                        "%s, but found %s%s".formatted(flaw.rule(), type.getSimpleName(), part),
                         flaw.remedy()));
     }
 

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds steps that change a collection of the state or message they were given:
-/// `self.votes().add(vote);`, where a copy was meant.
+/// Finds steps that modify a collection of their input state or message instead of copying it,
+/// as in `self.votes().add(vote);`.
 final class ChangedState {
 
     private static final Set<String> CHANGING =
@@ -111,9 +111,9 @@ final class ChangedState {
         return new Mistake(
                 Mistake.Kind.MUTABLE_STATE,
                 file.siteOf(call),
-                "a step leaves the state that it was given as it is: calls="
+                "a step modifies its input state or message: "
                         + call.toString().lines().findFirst().orElse(""),
-                "Every state that was explored shares this collection. Copy it into a new one,"
-                        + " change that, and move to a new state with it.");
+                "Explored states share this collection. Modify a copy, and return a"
+                        + " new state that contains the copy.");
     }
 }

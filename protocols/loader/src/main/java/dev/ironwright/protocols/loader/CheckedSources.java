@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Sources whose names the compiler has resolved, as far as they can be.
+/// Source files after javac's name and type resolution, which may be partial if they have
+/// errors.
 ///
-/// @param units the tree of each file, in their order
+/// @param units the syntax tree of each file, in input order
 record CheckedSources(JavacTask task, Trees trees, Map<SourceFile, CompilationUnitTree> units) {
 
     private static final List<String> OPTIONS =

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What the compiled code of a class mentions.
+/// The types and members that a class references, according to its constant pool.
 record ClassMentions(List<PoolEntry> constants) {
 
     static ClassMentions by(Class<?> type) {

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Where compiled classes lie.
+/// Locates the jars and class folders that models are compiled against.
 ///
-/// A model sees what an author may write against and nothing of the workbench; so the class path of
-/// the running program is no use, and the places are found from one class of each.
+/// Models may use only the modelling API and a few libraries, so each entry is located through
+/// one of its classes instead of using this process's class path.
 final class ClassPath {
 
     private ClassPath() {}
@@ -41,7 +41,7 @@ final class ClassPath {
             return Optional.of(Path.of(source.getLocation().toURI()));
         } catch (URISyntaxException e) {
             throw new LoadException(
-                    "classes lie in a folder or a jar: class=%s location=%s"
+                    "cannot locate the class %s: %s is not a valid folder or jar location"
                             .formatted(type.getName(), source.getLocation()),
                     e);
         }

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// its class file, on top of the model that it extends.
 record ClassPathProtocol(Class<?> type, Optional<String> variant) {
 
-    /// Where the model's helpers come from; see [ModelFiles#isHelper].
+    /// Whether application classes that the model calls are recompiled or used as already
+    /// built.
     enum Helpers {
         SOURCE,
         CLASS_PATH
@@ -46,7 +47,8 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
     private CompiledModel fromClassFiles(Optional<Class<?>> base) {
         if (variant.isPresent()) {
             throw new LoadException(
-                    "a variant is made from the source, which is not in the project: missing=%s.java variant=%s"
+                    ("the source file %s.java was not found, so the variant %s cannot"
+                                    + " be applied; add the file to the project")
                             .formatted(type.getSimpleName(), variant.get()));
         }
         var classes = new HashMap<String, byte[]>();

@@ -12,14 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A model's sources that were compiled.
+/// The result of compiling a model's sources.
 ///
-/// A seeded bug, a mutant and an edit change a line or two in one file of several: the other files
-/// keep the classes that they had in an earlier compilation.
+/// Compilation is incremental: if an edit, variant or mutant changes only method bodies, the
+/// other files reuse their classes from the previous compilation.
 ///
-/// @param sources all of them
-/// @param classes by binary name
-/// @param origins the file that each class is written in
+/// @param classes the class files, by binary name
+/// @param origins the source file of each class
 record Compilation(
         List<SourceFile> sources,
         Map<String, byte[]> classes,
@@ -108,11 +107,18 @@ record Compilation(
         var messages = CompilerMessages.of(result.messages());
         if (!result.succeeded()) {
             throw new LoadException(
-                    "the model does not compile: errors=%d files=%s%s"
+                    "the model does not compile: %d error%s in %s%s"
                             .formatted(
                                     messages.errors().size(),
-                                    sources.stream().map(SourceFile::name).toList(),
-                                    result.output().isBlank() ? "" : "\n" + result.output()),
+                                            messages.errors().size() == 1 ? "" : "s",
+                                    String.join(
+                                                    ", ",
+                                                    sources.stream()
+                                                            .map(SourceFile::name)
+                                                            .toList()),
+                                            result.output().isBlank()
+                                                    ? ""
+                                                    : "\n" + result.output()),
                     messages.errors());
         }
         return new Compilation(sources, result.classes(), result.origins(), messages.warnings());

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 import javax.tools.JavaFileObject;
 
-/// What the compiler says, as [Diagnostic]s.
+/// The errors and warnings of javac, converted to [Diagnostic]s.
 record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
 
     /// `java.lang.` in `java.lang.String`, which the compiler leaves out on a terminal too.

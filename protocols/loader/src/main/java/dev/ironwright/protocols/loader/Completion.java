@@ -33,16 +33,15 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.TypeVariable;
 
-/// A name that can stand at a place of a text.
+/// A code completion proposal for the source editor.
 ///
-/// @param name what is inserted, without parentheses
-/// @param detail its type, and the parameters of a method
-/// @param call whether it is a method, and whether it takes anything
+/// @param name the text to insert, without parentheses
+/// @param detail the type, preceded by the parameters for a method
 public record Completion(String name, String detail, Call call) {
 
-    /// Whether a name is called.
+    /// Whether a proposal is a method, and if so whether it takes arguments.
     public enum Call {
-        /// It is no method.
+        /// Not a method.
         NONE,
         WITHOUT_ARGUMENTS,
         WITH_ARGUMENTS
@@ -52,11 +51,12 @@ public record Completion(String name, String detail, Call call) {
     private static final int MOST = 200;
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
-    /// What can stand at a place: the members of what is before the dot, or the names that are known there.
+    /// Returns the proposals at the caret: the members of the expression before a dot, or
+    /// otherwise the names in scope.
     ///
-    /// @param files all files of a model
-    /// @param file the one that is being written, one of them
-    /// @param caret the place in it, at the end of what is there of the name
+    /// @param files all files of the model
+    /// @param file the file being edited, one of `files`
+    /// @param caret the offset of the end of the typed prefix
     public static List<Completion> at(List<SourceFile> files, SourceFile file, int caret) {
         var text = file.text();
         int start = caret;
@@ -234,7 +234,7 @@ public record Completion(String name, String detail, Call call) {
         }
     }
 
-    /// Finds the name that is being written.
+    /// Finds the syntax node of the identifier being completed.
     private static final class Place extends TreePathScanner<@Nullable TreePath, @Nullable Void> {
 
         @Override

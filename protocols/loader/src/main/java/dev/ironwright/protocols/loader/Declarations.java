@@ -17,8 +17,8 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// What the compiler looks at in the classes of a file when it compiles another: all but their code,
-/// and what is private.
+/// Compares the non-private declarations of class files, ignoring method bodies, to decide
+/// whether dependent files must be recompiled.
 final class Declarations {
 
     /// Only the code around them names them.

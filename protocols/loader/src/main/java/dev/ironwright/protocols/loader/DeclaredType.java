@@ -12,9 +12,9 @@ import com.github.javaparser.ast.nodeTypes.NodeWithSimpleName;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A type as a file declares it.
+/// A type declaration in a parsed source file.
 ///
-/// @param name the binary name, as [Class#getName] says it
+/// @param name the binary name, as returned by [Class#getName]
 record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) {
 
     /// All its lines, from its doc comment on.

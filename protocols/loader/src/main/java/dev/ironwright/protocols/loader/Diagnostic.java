@@ -1,11 +1,11 @@
 package dev.ironwright.protocols.loader;
 
-/// What is wrong at one place of a text, or suspicious there.
+/// An error or warning at a location in a source file.
 ///
-/// @param file the file as the user named it
-/// @param line from 1, or 0 when it is about the whole file
-/// @param column from 1, or 0 when it is about the whole line
-/// @param sourceLine the text of that line; empty when there is none
+/// @param file the file name as the user wrote it
+/// @param line the 1-based line, or 0 for the whole file
+/// @param column the 1-based column, or 0 for the whole line
+/// @param sourceLine the text of the line, or empty
 public record Diagnostic(String file, int line, int column, String message, String sourceLine) {
 
     /// About a whole file.

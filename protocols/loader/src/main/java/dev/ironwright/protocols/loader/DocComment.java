@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Doc comments, found in the text itself: the lines of `///`, or `/** … */`, above a declaration.
+/// Extracts the doc comment (`///` or `/** … */`) above a declaration, without parsing the
+/// file.
 final class DocComment {
 
     /// A full stop before a small letter is an abbreviation's.

@@ -29,11 +29,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 
-/// Makes the arithmetic of a model's classes exact: what overflows throws an `ArithmeticException`
-/// instead of wrapping round.
+/// Rewrites a model's bytecode so that integer overflow throws an `ArithmeticException`.
 ///
-/// Wrapping is meant, and left alone, in `hashCode` and where the result is an operand of a bit
-/// operation; see [WrapAround].
+/// Wrap-around is assumed to be intended, and is preserved, in `hashCode` and in the operands
+/// of bitwise operations; see [WrapAround].
 public final class ExactArithmetic {
 
     private static final ClassDesc MATH = ClassDesc.of("java.lang.Math");
@@ -83,9 +82,9 @@ public final class ExactArithmetic {
                 : ordered;
     }
 
-    /// Makes the compiled classes in these folders exact: the build's part, for built-in protocols,
-    /// which are loaded as they lie there. What the compiler wrote stays beside each, as `.compiled`:
-    /// a checkpoint knows a claim by it.
+    /// Rewrites the class files in these folders. The build runs this for the built-in
+    /// protocols. Each original is kept as a `.compiled` file, from which checkpoints compute
+    /// claim hashes.
     public static void main(String[] folders) throws IOException {
         for (var folder : folders) {
             var root = new URL[] {Path.of(folder).toUri().toURL()};

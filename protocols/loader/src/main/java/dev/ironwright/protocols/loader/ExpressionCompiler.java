@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
-/// Compiles an expression as a function, in a class at the end of another.
+/// Compiles a Java expression into a function class nested in the protocol class.
 ///
-/// @param home the class in which it stands
-/// @param sources all that is compiled with it
-/// @param besides compiled classes that they use
+/// @param home the enclosing class, which provides the expression's scope
+/// @param sources all source files of the model
+/// @param besides additional class path entries
 record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path> besides) {
 
     private static final String NAME = "Expression__";

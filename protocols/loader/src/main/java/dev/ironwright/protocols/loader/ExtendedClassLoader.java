@@ -16,9 +16,8 @@ import java.util.Enumeration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Loads the classes of a model anew, together with others that it finds by `java.util.ServiceLoader`.
-///
-/// The others come first: what they provide takes the place of what the model comes with.
+/// Reloads a model's classes together with a folder of `java.util.ServiceLoader` providers,
+/// which take precedence over the model's own providers.
 final class ExtendedClassLoader extends URLClassLoader {
 
     private final String home;
@@ -48,7 +47,7 @@ final class ExtendedClassLoader extends URLClassLoader {
         try {
             return loadClass(type.getName());
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("a class is gone that was just there: " + type, e);
+            throw new IllegalStateException("cannot reload the class " + type.getName(), e);
         }
     }
 

@@ -12,7 +12,7 @@ import dev.ironwright.protocols.model.Mistake;
 
 import java.util.stream.Stream;
 
-/// Finds `equals` and `hashCode` that were written to go by an object's identity.
+/// Finds `equals` and `hashCode` methods that are based on object identity.
 final class IdentityEquals {
 
     private IdentityEquals() {}
@@ -25,11 +25,11 @@ final class IdentityEquals {
                         new Mistake(
                                 Mistake.Kind.IDENTITY_EQUALS,
                                 file.siteOf(method.getName()),
-                                "equals and hashCode compare values: method="
+                                "a method uses object identity instead of comparing values: "
                                         + method.getNameAsString(),
-                                "Two that say the same count as different states, without"
-                                        + " end. A record compares its components by itself:"
-                                        + " leave the method out."));
+                                "Equal states would count as different, so the search"
+                                        + " would never end. Remove the method; records compare"
+                                        + " their components by default."));
     }
 
     private static boolean isEquals(MethodDeclaration method) {

@@ -22,8 +22,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Finds uses of what varies from call to call, anywhere in a model's file but in a `main` method,
-/// which only its author runs.
+/// Finds uses of clocks, randomness, threads and I/O in a model's source, except in `main`
+/// methods.
 final class ImpureCalls {
 
     private final ParsedFile file;
@@ -107,11 +107,12 @@ final class ImpureCalls {
                             new Mistake(
                                     Mistake.Kind.IMPURE,
                                     file.siteOf(node),
-                                    "a model's answers depend on its arguments alone: uses=%s brings=%s"
+                                    "model code must be deterministic, but %s involves %s"
                                             .formatted(use, impurity.label()),
-                                    "What a step answers is remembered and never asked again. Let"
-                                        + " what varies be a parameter of the action, so that every"
-                                        + " value is explored; leave reporting to the workbench."));
+                                    "Step results are cached, so they must depend"
+                                            + " only on the step's arguments. Make the varying"
+                                            + " value a parameter of the action, so that every"
+                                            + " value is explored, and remove any output."));
                 });
     }
 

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What makes a step answer differently when it is asked again, by the members of the JDK that do it.
-///
-/// The list is what modellers reach for, not everything there is.
+/// The sources of nondeterminism that models must not use, each with a pattern for the JDK
+/// members that introduce it. The patterns cover common cases and are not exhaustive.
 enum Impurity {
     CLOCK(
             "a clock",
@@ -46,7 +45,7 @@ enum Impurity {
             "java\\.util\\.concurrent\\.(ForkJoin\\w*|\\w*Future\\w*|StructuredTaskScope)\\..*",
             "java\\.util\\.concurrent\\.(CountDownLatch|CyclicBarrier|Semaphore|Phaser)\\..*"),
     SURROUNDINGS(
-            "the machine and the user that it runs for",
+            "the system environment",
             "java\\.lang\\.System\\.(?!arraycopy|lineSeparator).*",
             "java\\.lang\\.management\\..*",
             "java\\.util\\.(Locale|TimeZone)\\.getDefault",

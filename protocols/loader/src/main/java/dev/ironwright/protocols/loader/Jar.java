@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// What lies in a jar.
+/// The contents of a jar that contains a model.
 ///
-/// @param classes class files by binary name, without those that the workbench brings itself
-/// @param sources the Java files in it, if any
+/// @param classes the class files by binary name, excluding libraries that Ironwright provides
+/// @param sources the Java files in the jar, if any
 record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
 
     /// A second copy of these would be other classes than those that the workbench knows.
@@ -41,10 +41,12 @@ record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
         try (var files = FileSystems.newFileSystem(jar)) {
             return look.apply(files.getPath("/"));
         } catch (NoSuchFileException e) {
-            throw new LoadException("no such file: file=" + jar, e);
+            throw new LoadException("no such file: " + jar, e);
         } catch (IOException | ProviderNotFoundException e) {
             throw new LoadException(
-                    "the jar cannot be read: file=%s cause=%s".formatted(jar, e.getMessage()), e);
+                    "the jar cannot be read: %s (%s); check that it is a valid jar file"
+                            .formatted(jar, e.getMessage()),
+                    e);
         }
     }
 
@@ -77,7 +79,9 @@ record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
             return Files.readAllBytes(path);
         } catch (IOException e) {
             throw new LoadException(
-                    "the jar cannot be read: entry=%s cause=%s".formatted(path, e.getMessage()), e);
+                    "the jar cannot be read at the entry %s (%s); rebuild the jar"
+                            .formatted(path, e.getMessage()),
+                    e);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/// The protocols that come with the workbench, found as services.
+/// The built-in protocols, discovered with `java.util.ServiceLoader`.
 public final class Library {
 
     private final List<Entry> entries;
@@ -17,7 +17,7 @@ public final class Library {
         this.entries = List.copyOf(entries);
     }
 
-    /// A built-in protocol; its texts are read when asked for.
+    /// A built-in protocol. Its sources, variants and scenarios are read on demand.
     public record Entry(String name, Class<? extends Protocol<?>> type) {
 
         /// The first sentence of the class's doc comment; empty when it has none.
@@ -46,7 +46,7 @@ public final class Library {
         }
     }
 
-    /// The library of the running workbench.
+    /// Returns the protocols on Ironwright's class path.
     public static Library builtIn() {
         return new Library(
                 ServiceLoader.load(Protocol.class, Protocol.class.getClassLoader()).stream()
@@ -66,7 +66,7 @@ public final class Library {
         return entries;
     }
 
-    /// The protocol with this name; its hyphens may be left out.
+    /// Returns the protocol with this name, which may be written without hyphens.
     public Optional<Entry> entry(String name) {
         return entries.stream()
                 .filter(entry ->

@@ -5,10 +5,10 @@ import static java.util.Comparator.comparing;
 import java.util.Comparator;
 import java.util.List;
 
-/// A model could not be loaded: it is not there, not readable, or does not compile.
+/// Thrown when a model is missing, is unreadable or does not compile.
 ///
-/// It has diagnostics exactly when the fault is in what was found and read: a source that does not
-/// compile or holds no protocol, a variant that does not fit its source.
+/// Diagnostics are present if and only if the problem is in a file's contents: a compile error,
+/// a missing protocol class, or a variant that does not match its source.
 public final class LoadException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -20,7 +20,7 @@ public final class LoadException extends RuntimeException {
 
     private final transient List<Diagnostic> diagnostics;
 
-    /// @param message the rule that was broken, the values, and what to do
+    /// @param message the problem, followed by the remedy
     public LoadException(String message, List<Diagnostic> diagnostics) {
         super(message);
         this.diagnostics = diagnostics.stream().sorted(IN_ORDER).toList();
@@ -35,7 +35,7 @@ public final class LoadException extends RuntimeException {
         this.diagnostics = List.of();
     }
 
-    /// Everything that is wrong, in the order of the text.
+    /// Returns the errors in source order.
     public List<Diagnostic> diagnostics() {
         return diagnostics;
     }

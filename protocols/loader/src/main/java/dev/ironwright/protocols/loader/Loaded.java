@@ -5,12 +5,12 @@ import dev.ironwright.protocols.model.Model;
 import java.util.List;
 import java.util.Optional;
 
-/// A model that was loaded, with the text that it came from.
+/// A loaded model and its source code.
 ///
-/// @param name the model's name, with `:variant` when it is one
-/// @param sources read when first asked for; without files when only classes were found
-/// @param variant the seeded bug that was applied
-/// @param warnings what does not keep the model from being checked
+/// @param name the model's name, followed by `:variant` if a variant was applied
+/// @param sources read on demand; has no files if only classes were found
+/// @param variant the seeded bug or configuration that was applied
+/// @param warnings problems that do not prevent checking
 public record Loaded(
         String name,
         Model model,

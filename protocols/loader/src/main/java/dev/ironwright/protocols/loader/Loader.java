@@ -14,26 +14,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Loads models. Each load has a class loader of its own, and reads its files anew.
+/// Loads models from built-in names, Java files, folders and jars.
 ///
-/// What is compiled here is also scanned for a modeller's mistakes. The scan is a lint, not a
-/// sandbox: it keeps nobody from writing a model that escapes it, by reflection for one. A built-in
-/// protocol is taken as it is, so that it is there at once.
+/// ```java
+/// Model model = Loader.load("Ticket.java").model();
+/// Instance instance = model.within(Map.of("hosts", "2"), Optional.empty());
+/// ```
+///
+/// Each load rereads the files, uses a new class loader and scans for modelling errors. The
+/// scan is a lint, not a sandbox: reflection, for example, bypasses it. Built-in protocols are
+/// precompiled and are not scanned, so that they load quickly.
 public final class Loader {
 
     private static final String UNSCANNED =
-            "the jar was not scanned for clocks, randomness, input and output: it holds no sources."
-                    + " Put the .java files beside the classes.";
+            "the jar was not scanned for clocks, randomness, input and output because"
+                    + " it contains no sources. Add the .java files to the jar.";
 
     private Loader() {}
 
     /// Loads a model.
     ///
-    /// @param spec a built-in protocol's name, a `.java` file, a folder of sources, or a jar; the
-    ///     first three may name a variant: `paxos:forgets-vote`, `Paxos.java:forgets-vote`
-    /// @throws LoadException when it is not there, not readable, or does not compile
-    /// @throws MistakeException when the modeller's mistakes can be seen without running anything;
-    ///     see [#mistakes]
+    /// @param spec a built-in name, a `.java` file, a folder of sources, or a jar; the first
+    ///   three may name a variant, as in `paxos:forgets-vote` or `Paxos.java:forgets-vote`
+    /// @throws LoadException if the model is missing, is unreadable or does not compile
+    /// @throws MistakeException if the scan finds modelling errors; see [#mistakes]
     public static Loaded load(String spec) {
         return load(spec, List.of());
     }
@@ -69,7 +73,7 @@ public final class Loader {
         if (!variant.equals(suffix)
                 && !where.equals(compiled.classes().protocol().getSimpleName() + ".java")) {
             throw new LoadException(
-                    "no such variant or protocol: model=%s wanted=%s"
+                    "no such variant or protocol in %s: %s; check the name after the colon"
                             .formatted(path, suffix.orElseThrow()));
         }
         return compiled;
@@ -119,7 +123,7 @@ public final class Loader {
     /// @throws MistakeException as [#load]
     public static Loaded compile(List<SourceFile> sources) {
         if (sources.isEmpty()) {
-            throw new LoadException("a model has at least one source: files=0");
+            throw new LoadException("there are no source files to compile; pass at least one");
         }
         return inspected(
                 CompiledModel.of(
@@ -129,17 +133,16 @@ public final class Loader {
                         Optional.empty()));
     }
 
-    /// The sources of a model with a seeded bug in them.
+    /// Applies a `.variant` file to a model's sources.
     ///
-    /// @param variant the bug's file
-    /// @throws LoadException when it does not fit the sources
+    /// @throws LoadException if the variant does not match the sources
     public static List<SourceFile> seeded(List<SourceFile> sources, SourceFile variant) {
         return VariantPatch.read(variant).applyTo(sources);
     }
 
-    /// The same model with classes that provide what it finds by `java.util.ServiceLoader`.
+    /// Reloads a model with additional `java.util.ServiceLoader` providers.
     ///
-    /// @param classes a folder with them and with their `META-INF/services`
+    /// @param classes a folder with the providers' classes and `META-INF/services`
     public static Loaded extended(Loaded loaded, Path classes) throws IOException {
         // Its classes are loaded for as long as the model is used.
         var model = new ExtendedClassLoader(loaded.model().type(), classes).model(loaded.model());
@@ -147,10 +150,9 @@ public final class Loader {
                 loaded.name(), model, loaded.sources(), loaded.variant(), loaded.warnings());
     }
 
-    /// The sources of a model, without loading it: they tell where the mistakes are for which it
-    /// does not load.
+    /// Reads a model's sources without loading it, for example to locate load errors.
     ///
-    /// @throws LoadException when they are not there or not readable
+    /// @throws LoadException if the sources are missing or unreadable
     public static Sources sources(String spec) {
         return Sources.of(
                 switch (ModelName.of(spec, Library.builtIn())) {
@@ -206,7 +208,8 @@ public final class Loader {
         var sources = entry.files().sources();
         if (sources.isEmpty()) {
             throw new LoadException(
-                    "a variant is made from the source beside the class: missing=%s.java"
+                    ("the variant cannot be applied because the source %s.java is"
+                                    + " missing; package it next to the class")
                             .formatted(entry.type().getName()));
         }
         return sources;
@@ -273,7 +276,8 @@ public final class Loader {
             return MistakeScan.of(classes, sources);
         } catch (LinkageError | TypeNotPresentException e) {
             throw new LoadException(
-                    "a class that the model needs was not found: model=%s missing=%s; add its library with --class-path"
+                    ("the model %s needs a class that was not found: %s; add its"
+                                    + " library with --class-path")
                             .formatted(classes.protocol().getName(), e.getMessage()),
                     e);
         }
@@ -286,7 +290,7 @@ public final class Loader {
         return thrown;
     }
 
-    /// All mistakes that were found together: the one that the exception names, then the others.
+    /// Returns all errors that the exception carries, starting with its primary error.
     public static List<Mistake> mistakes(MistakeException thrown) {
         var others =
                 Arrays.stream(thrown.getSuppressed())

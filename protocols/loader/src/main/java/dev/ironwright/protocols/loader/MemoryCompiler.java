@@ -32,13 +32,14 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/// The JDK's compiler, from sources in memory to classes in memory.
+/// Compiles in-memory sources to in-memory class files with javac.
 ///
-/// A file manager per compilation: keeping one saves nothing that can be measured, and leaks.
+/// Each compilation has its own file manager; reusing one leaks memory and is not measurably
+/// faster.
 ///
-/// @param options of `javac`
-/// @param classPath where libraries are; when empty, what the options say
-/// @param names whether the name of a public class has to be that of its file
+/// @param options the `javac` options
+/// @param classPath the libraries; if empty, the options determine the class path
+/// @param names whether a public class must be named after its file
 public record MemoryCompiler(List<String> options, List<Path> classPath, Names names) {
 
     /// Whether the name of a public class has to be that of its file.
@@ -47,11 +48,11 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         ANY
     }
 
-    /// What came of a compilation.
+    /// The result of a compilation.
     ///
-    /// @param classes by binary name; none when it failed
-    /// @param origins the file that each class is written in
-    /// @param output what the compiler said outside its messages; usually empty
+    /// @param classes the class files by binary name; empty on failure
+    /// @param origins the source file of each class
+    /// @param output compiler output other than diagnostics; usually empty
     public record Result(
             boolean succeeded,
             Map<String, byte[]> classes,
@@ -96,7 +97,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         }
     }
 
-    /// Gives these files to a reader, as a task of the compiler that has not begun.
+    /// Passes an unstarted compiler task for these files to `reader`, and returns its result.
     public <T> T read(List<SourceFile> sources, Function<JavaCompiler.CompilationTask, T> reader) {
         var messages = new DiagnosticCollector<JavaFileObject>();
         try (var files = files(messages, Map.of())) {
@@ -139,9 +140,9 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         var compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new LoadException(
-                    "a model is compiled by the JDK's compiler, which this Java lacks: java.home=%s;"
+                    "the Java runtime at %s has no compiler;"
                                     .formatted(System.getProperty("java.home"))
-                            + " start the workbench with a JDK, version 25 or newer");
+                            + " run Ironwright with JDK 25 or newer");
         }
         return compiler;
     }
@@ -190,7 +191,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         }
     }
 
-    /// Keeps what the compiler writes.
+    /// A file manager that keeps the compiler's class files in memory.
     private static final class Files extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
         private final Map<String, ByteArrayOutputStream> classes = new HashMap<>();

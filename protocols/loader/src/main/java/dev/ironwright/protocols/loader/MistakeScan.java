@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The modeller's mistakes that can be seen without running anything.
+/// The modelling errors that static analysis finds in a model.
 ///
-/// @param mistakes in the order of the text
-/// @param warnings which actions and claims are left out, and which files could not be scanned
+/// @param mistakes the errors, in source order
+/// @param warnings lesser findings, such as ignored claims and files that could not be scanned
 record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
 
     static MistakeScan of(ModelClasses classes, Sources sources) {

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The classes of one load of one model; when nobody holds the model any more, they are collected.
+/// The class loader for one load of a model, which can be garbage-collected with the model.
 ///
-/// Its own classes come first, so that a changed copy of a built-in protocol hides the original.
+/// Lookup is child-first, so that an edited copy of a built-in protocol hides the original.
 final class ModelClassLoader extends URLClassLoader {
 
     private static final String CLASS = ".class";

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The classes of a model: the protocol and everything that was written for it.
+/// A loaded protocol class and all other classes of its model.
 record ModelClasses(Class<?> protocol, List<Class<?>> all) {
 
     /// Loads these classes anew and finds the one that is the model.
@@ -60,8 +60,7 @@ record ModelClasses(Class<?> protocol, List<Class<?>> all) {
                         .findFirst()
                         .orElseThrow(() ->
                                 new LoadException(
-                                        "the class file is not there: class="
-                                                + protocol.getName()));
+                                        "cannot find the class file of " + protocol.getName()));
         return new ModelClasses(
                 own, loaded.stream().filter(type -> !isTestCode(type, own)).toList());
     }
@@ -107,13 +106,12 @@ record ModelClasses(Class<?> protocol, List<Class<?>> all) {
             try {
                 classes.add(Class.forName(name, false, loader));
             } catch (ClassNotFoundException | LinkageError e) {
-                broken.add(name + " (" + e + ")");
+                broken.add(name + " (" + e.getMessage() + ")");
             }
         }
         return List.copyOf(classes);
     }
 
-    /// The model that they say.
     Model model() {
         return Model.of(protocol, UnnestedRecords.of(this).taken());
     }
@@ -126,13 +124,13 @@ record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         var names = protocols.stream().map(Class::getName).toList();
         var rule =
                 names.isEmpty()
-                        ? "a model has a class that implements Protocol: classes=%d%s;"
+                        ? "no class implements Protocol (classes found: %d%s);"
                                         .formatted(classes.size(), unusable(broken))
                                 + " write `public final class … implements Protocol<Bounds>`"
-                        : "a model is one protocol: protocols=%s; load them one by one"
+                        : "the model contains several protocols: %s; load them one at a time"
                                 .formatted(names);
         throw new LoadException(
-                "there is no one model to load: model=" + where,
+                "cannot determine which protocol to load from " + where,
                 List.of(Diagnostic.of(where, rule)));
     }
 
@@ -151,7 +149,7 @@ record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     }
 
     private static String unusable(List<String> broken) {
-        return broken.isEmpty() ? "" : " unusable=" + broken;
+        return broken.isEmpty() ? "" : "; failed to load: " + broken;
     }
 
     static boolean isProtocol(Class<?> type) {

@@ -7,7 +7,8 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
-/// Writes a model as a jar without its source, so that one can run it and not read it.
+/// Compiles a model into a jar without sources, so that it can be checked without revealing its
+/// code.
 public final class ModelJar {
 
     private ModelJar() {}

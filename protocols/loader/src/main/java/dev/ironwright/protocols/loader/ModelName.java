@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.ClosestName;
+
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -7,7 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Parses what a user wrote to name a model.
+/// A parsed model argument: a built-in name, Java file, folder or jar, with an optional
+/// variant.
 sealed interface ModelName {
 
     /// What a model may be, for messages.
@@ -33,9 +36,10 @@ sealed interface ModelName {
     static ModelName of(String text, Library library) {
         if (VARIANT.matcher(text).replaceFirst("").isBlank()) {
             throw new LoadException(
-                    "a model has a name: model=\"%s\"; it is %s, the current folder being `.`. In a"
+                    ("the model name \"%s\" is empty; specify %s (`.` for the current"
+                                            + " folder). In a")
                                     .formatted(text, KINDS)
-                            + " script this is usually a variable that is not set");
+                            + " script, check for a variable that is not set");
         }
         var colon = text.lastIndexOf(':');
         return plain(text, Optional.empty(), library)
@@ -66,13 +70,14 @@ sealed interface ModelName {
         }
         if (variant.isPresent()) {
             throw new LoadException(
-                    "a jar and other files have no variants: model=%s variant=%s"
+                    ("the file %s cannot have variants; remove \":%s\", or specify a"
+                                    + " .java file or folder")
                             .formatted(path, variant.get()));
         }
         if (name.endsWith(".jar")) {
             return new JarFile(path);
         }
-        throw new LoadException("a model is " + KINDS + ": file=" + path);
+        throw new LoadException("the file %s is not a model; specify %s".formatted(path, KINDS));
     }
 
     private static Optional<Path> pathOf(String text) {
@@ -86,10 +91,10 @@ sealed interface ModelName {
     private static LoadException unknown(String text, Library library) {
         var name = VARIANT.matcher(text).replaceFirst("");
         if (PATH_LIKE.matcher(name).matches()) {
-            return new LoadException("no such file: file=%s; a model is %s".formatted(name, KINDS));
+            return new LoadException("no such file: %s; specify %s".formatted(name, KINDS));
         }
         return new LoadException(
-                "no such model: wanted=%s%s"
+                "no such model: %s%s"
                         .formatted(name, ClosestName.suggestion(name, library.names())));
     }
 }

@@ -5,16 +5,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Finds the model that a file names, wherever the reader stands. A built-in name is never a path.
+/// Resolves the model name stored in a trace, scenario or checkpoint independently of the
+/// working directory. Built-in names take precedence over paths.
 public final class ModelPlace {
 
     private ModelPlace() {}
 
-    /// What names the same model from anywhere: a built-in name as it is, a file by its whole path.
+    /// Returns a built-in name unchanged, a file name as an absolute path, or empty if the
+    /// model does not exist.
     ///
-    /// @param spec as [Loader#load] takes it, with or without a variant
-    /// @param folder where its path begins
-    /// @return nothing when there is no such model
+    /// @param folder the base of relative paths
+    /// @param spec a name accepted by [Loader#load], with or without a variant
     public static Optional<String> in(Path folder, String spec) {
         if (isBuiltIn(spec)) {
             return Optional.of(spec);
@@ -28,10 +29,8 @@ public final class ModelPlace {
                                         .map(path -> path + spec.substring(colon)));
     }
 
-    /// The model that a stored file names: as it is named from here, else beside that file, where a
-    /// model may have come with it from another place.
-    ///
-    /// @return the name as it is when there is no such model
+    /// Resolves a model named in `file`, first in the working directory and then next to the
+    /// file. Returns `spec` unchanged if the model is not found.
     public static String beside(Path file, String spec) {
         var here = Path.of("").toAbsolutePath();
         var folder = here.resolve(file).resolveSibling("");

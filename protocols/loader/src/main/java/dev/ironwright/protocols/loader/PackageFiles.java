@@ -10,9 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The text files that lie beside a class, in its folder or its jar.
-///
-/// @param type the class
+/// Reads the source, variant and scenario files packaged with a class in its folder or jar.
 record PackageFiles(Class<?> type) {
 
     private static final Pattern IMPORT =

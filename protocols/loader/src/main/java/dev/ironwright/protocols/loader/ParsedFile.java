@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A Java file as text and as a tree; the tree of a file that did not parse may have holes.
+/// A Java file and its syntax tree, which may be incomplete after a parse error.
 record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> problems) {
 
     /// A variant and an edit leave most files of a model as they were. Nobody changes a tree.
@@ -126,8 +126,8 @@ record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> problems)
                 file,
                 begin.map(at -> at.line).orElse(0),
                 begin.map(at -> at.column).orElse(0),
-                "this file was not scanned for clocks, randomness, input and output: the compiler"
-                        + " accepts it, the scan's parser stops here. A local enum is one that it"
-                        + " does not know; make it a member of the class.");
+                "this file was not scanned for clocks, randomness, input and output"
+                        + " because the scanner cannot parse this syntax. If this is a local"
+                        + " enum, make it a member of the class.");
     }
 }

@@ -18,16 +18,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A protocol within its bounds, as another process gets it: with its compiled classes, so that nobody
-/// there needs the source.
+/// A serializable model with its bounds and class files, for processes that lack the source.
 ///
-/// @param classFiles by binary name; none of a built-in protocol, which is there already
-/// @param exact names of classes that overflow is an error in
-/// @param protocol the class of the protocol
-/// @param beside actions and claims that are not nested in it
-/// @param claims those that are asked
-/// @param limits those that say which steps a search takes
-/// @param bounds as they are written on the command line
+/// @param classFiles by binary name; empty for a built-in protocol
+/// @param exact the names of the classes with overflow checks
+/// @param protocol the name of the protocol class
+/// @param beside the action and claim classes that are not nested in the protocol
+/// @param claims the names of the claims to check
+/// @param limits the names of the step constraints to apply
+/// @param bounds the bounds in command-line syntax
 public record PortableInstance(
         Map<String, byte[]> classFiles,
         Set<String> exact,
@@ -65,7 +64,7 @@ public record PortableInstance(
                 instance.setup().network());
     }
 
-    /// The same protocol, with classes of its own.
+    /// Recreates the instance in this process.
     public Instance instance() {
         var loader =
                 classFiles.isEmpty()
@@ -88,7 +87,7 @@ public record PortableInstance(
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {
-            throw new LoadException("a class of the model is not here: class=" + name, e);
+            throw new LoadException("this process cannot find the model class " + name, e);
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A protocol by its class on the class path, as a test names it.
+/// Loads the model of a protocol class on the class path, for use in tests.
 ///
-/// Its model is loaded from the Java file in the project around, as the command line does it, so that
-/// both find the same. Where there is none, it is loaded as it was compiled.
+/// The model is compiled from the project's source file, so that the result matches the command
+/// line's. If there is no source file, the compiled class is used.
 public record ProtocolClass(Class<?> type) {
 
     /// Where Maven, Gradle and plain projects keep sources.
@@ -94,8 +94,7 @@ public record ProtocolClass(Class<?> type) {
         return loaded.model().using(ProtocolCopy.of(protocol, loaded));
     }
 
-    /// The text of the protocol, where it is known: it tells where the mistakes are for which it does
-    /// not load.
+    /// Returns the protocol's sources, if available, for locating load errors.
     public Optional<Sources> sources() {
         return entry().isPresent() || source().isPresent()
                 ? Optional.of(Loader.sources(spec()))

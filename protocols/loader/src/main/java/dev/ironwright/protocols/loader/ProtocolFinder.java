@@ -29,7 +29,7 @@ final class ProtocolFinder {
     static List<String> in(Path folder, Libraries libraries) {
         if (!Files.isDirectory(folder)) {
             throw new LoadException(
-                    "no such folder: folder=%s; name a folder of Java sources".formatted(folder));
+                    "no such folder: %s; specify a folder of Java sources".formatted(folder));
         }
         var found = new ArrayList<String>();
         var trees = new HashMap<Path, SourceTree>();

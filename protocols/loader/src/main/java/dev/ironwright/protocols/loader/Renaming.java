@@ -27,10 +27,10 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
-/// Gives a type, a field, a method or a variable another name, wherever a model's files say it.
+/// Renames a type, field, method or variable throughout a model's source files.
 public final class Renaming {
 
-    /// A name where a file says it.
+    /// An occurrence of an identifier in a file, and the element that it resolves to.
     private record Occurrence(SourceFile file, int start, String name, Element element) {
 
         boolean covers(SourceFile there, int place) {
@@ -40,23 +40,23 @@ public final class Renaming {
 
     private Renaming() {}
 
-    /// The name at a place of a file; empty when it is none that the files declare.
+    /// Returns the identifier at an offset, or "" if the model does not declare it.
     public static String nameAt(List<SourceFile> files, SourceFile file, int place) {
         return found(files, file, place).stream().findFirst().map(Occurrence::name).orElse("");
     }
 
-    /// The files with the other name, in their order.
+    /// Returns the files, in the same order, with the symbol at the offset `place` renamed.
     ///
-    /// @param place where one of them says the old one
-    /// @throws LoadException that says why this cannot be
+    /// @throws LoadException if the new name is invalid or conflicts with another
     public static List<SourceFile> rename(
             List<SourceFile> files, SourceFile file, int place, String name) {
         if (!SourceVersion.isIdentifier(name) || SourceVersion.isKeyword(name)) {
-            throw new LoadException("“%s” is no name in Java.".formatted(name));
+            throw new LoadException("“%s” is not a valid Java identifier.".formatted(name));
         }
         var found = found(files, file, place);
         if (found.isEmpty()) {
-            throw new LoadException("Here stands no name that this model declares.");
+            throw new LoadException(
+                    "There is nothing to rename here. Select a name that this model declares.");
         }
         var changed = files.stream().map(each -> replaced(each, found, name)).toList();
         check(files, changed);
@@ -64,7 +64,8 @@ public final class Renaming {
         int index = files.indexOf(first.file());
         if (found(changed, changed.get(index), first.start()).size() != found.size()) {
             throw new LoadException(
-                    "“%s” means something else in one of the places.".formatted(name));
+                    "“%s” conflicts with another declaration. Choose a different name."
+                            .formatted(name));
         }
         return changed;
     }

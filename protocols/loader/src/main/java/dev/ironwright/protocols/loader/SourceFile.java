@@ -2,12 +2,12 @@ package dev.ironwright.protocols.loader;
 
 import java.util.List;
 
-/// A Java file as text.
+/// The name and text of a source file.
 ///
-/// @param name the file's name as the user would write it: a path, or a name when it has none
+/// @param name the path as the user wrote it, or a plain name if the file is not on disk
 public record SourceFile(String name, String text) {
 
-    /// The name without the folders that the file lies in.
+    /// Returns the file name without its directory.
     public String simpleName() {
         return name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
     }

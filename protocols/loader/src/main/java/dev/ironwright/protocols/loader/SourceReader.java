@@ -14,13 +14,13 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// Reads source files and folders, and says clearly why one cannot be read.
+/// Reads source files and folders, and reports I/O and encoding errors as [LoadException]s.
 final class SourceReader {
 
     private static final Pattern PROTOCOL =
             Pattern.compile("\\bimplements\\b[^{]*\\bProtocol\\s*<");
 
-    /// Where the bytes of a file are.
+    /// Supplies the contents of a file.
     @FunctionalInterface
     interface ByteSource {
         byte[] read() throws IOException;
@@ -37,19 +37,20 @@ final class SourceReader {
         return read(name, () -> Files.readAllBytes(file));
     }
 
-    /// @param file has its bytes
     static SourceFile read(String name, ByteSource file) {
         try {
             return new SourceFile(name, TextFile.decode(file.read()));
         } catch (NoSuchFileException e) {
-            throw new LoadException("no such file: file=" + name, e);
+            throw new LoadException("no such file: " + name, e);
         } catch (UndecodableException e) {
             throw new LoadException(
-                    "the file cannot be read: file=%s %s".formatted(name, e.getMessage()),
+                    "the file cannot be read: %s, %s".formatted(name, e.getMessage()),
                     List.of(new Diagnostic(name, e.line(), e.column(), e.rule(), "")));
         } catch (IOException e) {
             throw new LoadException(
-                    "the file cannot be read: file=%s cause=%s".formatted(name, e.getMessage()), e);
+                    "the file cannot be read: %s (%s); check its permissions"
+                            .formatted(name, e.getMessage()),
+                    e);
         }
     }
 
@@ -75,9 +76,9 @@ final class SourceReader {
                         .toList();
         if (found.isEmpty()) {
             throw new LoadException(
-                    "a folder holds at least one .java file: folder=%s files=0; name the folder that"
+                    "the folder %s contains no .java files; specify the folder that"
                                     .formatted(folder)
-                            + " holds the model's source");
+                            + " contains the model's source");
         }
         return found;
     }
@@ -150,7 +151,7 @@ final class SourceReader {
 
     private static LoadException unreadable(Path folder, IOException cause) {
         return new LoadException(
-                "the folder cannot be read: folder=%s cause=%s"
+                "the folder cannot be read: %s (%s); check its permissions"
                         .formatted(folder, cause.getMessage()),
                 cause);
     }

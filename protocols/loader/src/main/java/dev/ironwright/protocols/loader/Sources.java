@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The text of a model, and where in it things are said. Read and parsed when first asked for.
+/// A model's source files, with lookup of declarations and doc comments. Files are parsed on
+/// demand.
 public final class Sources {
 
     private final Supplier<List<SourceFile>> files;
@@ -48,7 +49,7 @@ public final class Sources {
         return declared(type.getName()).map(DeclaredType::span);
     }
 
-    /// The lines of this place: its line, else its member, else its type.
+    /// Returns the lines of a site: its line if known, otherwise its member or its type.
     public Optional<Span> locate(Mistake.Site site) {
         return declared(site.type())
                 .map(type ->
@@ -57,7 +58,7 @@ public final class Sources {
                                 : type.span(site.member()).orElseGet(type::span));
     }
 
-    /// The same mistake with its line, when it had none and the sources tell it.
+    /// Returns the error with its line number filled in from the sources, if it had none.
     public Mistake place(Mistake mistake) {
         var site = mistake.site();
         if (site.line() > 0) {

@@ -1,7 +1,4 @@
 package dev.ironwright.protocols.loader;
 
-/// Some whole lines of a source file.
-///
-/// @param firstLine from 1
-/// @param lastLine inclusive
+/// A range of lines in a source file. Line numbers are 1-based and inclusive.
 public record Span(SourceFile file, int firstLine, int lastLine) {}

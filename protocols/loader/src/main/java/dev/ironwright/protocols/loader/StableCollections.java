@@ -27,7 +27,8 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Applies [CollectionReplacements] to a class file.
+/// Rewrites a class file to use sets and maps with a deterministic iteration order, as listed
+/// in [CollectionReplacements].
 final class StableCollections {
 
     private StableCollections() {}

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// A Java expression over values of a model, such as `replica0.log.size()`.
+/// A compiled Java expression over a model's state, such as `replica0.log.size()`.
 ///
-/// It is compiled as if it stood in the class of the protocol: names mean what they mean in an action,
-/// and what an action must not use, such as a clock, it must not use either.
+/// Names resolve in the scope of the protocol class. Like an action, the expression must not
+/// use clocks, randomness or I/O.
 public final class StateExpression {
 
     private final Function<List<?>, ?> code;
@@ -29,13 +29,13 @@ public final class StateExpression {
 
     /// Compiles an expression.
     ///
-    /// @param variables the values that it may name, in their order, each with its type as Java writes it
-    /// @throws LoadException that says in a line or two what is wrong with the expression
+    /// @param variables the name and Java type of each available variable, in order
+    /// @throws LoadException with a short explanation if the expression is invalid
     public static StateExpression compile(
             Loaded model, String text, Map<String, String> variables) {
         var configuration = new ParserConfiguration().setLanguageLevel(LanguageLevel.JAVA_25);
         if (!new JavaParser(configuration).parseExpression(text).isSuccessful()) {
-            throw new LoadException("This is no whole Java expression.");
+            throw new LoadException("This is not a complete Java expression.");
         }
         var protocol = model.model().type();
         var home =
@@ -43,8 +43,9 @@ public final class StateExpression {
                         .declared(protocol)
                         .orElseThrow(() ->
                                 new LoadException(
-                                        "The model came without its source: only fields can be"
-                                                + " shown."));
+                                        "Expressions require the model's source, which"
+                                                + " is not available. Enter a field name"
+                                                + " instead."));
         var files = model.sources().files();
         var besides =
                 new Libraries(
@@ -55,9 +56,9 @@ public final class StateExpression {
         return new StateExpression(define(protocol, classFile));
     }
 
-    /// Its value, which may be null; throws what the expression throws.
+    /// Evaluates the expression, and propagates any exception that it throws.
     ///
-    /// @param values of the variables, in their order
+    /// @param values the values of the variables, in order
     public @Nullable Object valueOf(List<?> values) {
         return code.apply(values);
     }
@@ -77,7 +78,7 @@ public final class StateExpression {
             constructor.setAccessible(true);
             return (Function<List<?>, ?>) constructor.newInstance();
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new LoadException("The expression cannot be used here: " + e, e);
+            throw new LoadException("The expression cannot be used here: " + e.getMessage(), e);
         }
     }
 

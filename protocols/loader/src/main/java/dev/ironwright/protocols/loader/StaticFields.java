@@ -19,16 +19,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds static fields through which one step could tell another something.
+/// Finds mutable static fields, through which one step could influence another.
 ///
-/// The classes say which fields are not final or of a type that changes; the source says which
-/// `List` is in fact an `ArrayList`. No static field is read: that would run the model's code.
+/// Reflection finds non-final fields and mutable types; the source reveals mutable
+/// initializers, such as an `ArrayList` in a `List` field. Fields are never read, as that would
+/// run model code.
 record StaticFields(ValueTypes values) {
 
-    private static final String RULE = "a model keeps nothing in static fields: ";
+    private static final String RULE = "a model must not have mutable static fields: ";
     private static final String REMEDY =
-            " A step that reads or writes it depends on the steps before it. Put what changes into"
-                + " a host's state, and constants into values that never change: List.of, records.";
+            " A step that uses it would depend on the order of exploration. Move"
+                    + " variables into a host's state, and use immutable constants such as"
+                    + " List.of or records.";
 
     /// Makers of collections that can change, beside their own constructors and factories.
     private static final Pattern MAKERS =
@@ -49,7 +51,7 @@ record StaticFields(ValueTypes values) {
         }
         return values.flawOf(field.getType()).stream()
                 .filter(flaw -> flaw.kind() == Mistake.Kind.MUTABLE_STATE)
-                .map(_ -> mistake(site, field.getType().getSimpleName() + " can change."));
+                .map(_ -> mistake(site, field.getType().getSimpleName() + " is mutable."));
     }
 
     /// What the source tells beyond that.
@@ -59,7 +61,7 @@ record StaticFields(ValueTypes values) {
                 .map(given -> mistake(given.site(file), begins(given.value())));
     }
 
-    /// A static field and what it is given.
+    /// An assignment to a static field.
     private record Given(Node at, String field, Expression value) {
 
         Mistake.Site site(ParsedFile file) {
@@ -120,17 +122,14 @@ record StaticFields(ValueTypes values) {
     }
 
     private static String begins(Expression value) {
-        return "It begins as `"
+        return "It is initialized to `"
                 + value.toString().lines().findFirst().orElse("")
-                + "`, which can change.";
+                + "`, which is mutable.";
     }
 
     private static Mistake mistake(Mistake.Site site, String why) {
         var type = site.type().substring(site.type().lastIndexOf('.') + 1).replace('$', '.');
         return new Mistake(
-                Mistake.Kind.STATIC_MUTABLE,
-                site,
-                RULE + "field=" + type + "." + site.member(),
-                why + REMEDY);
+                Mistake.Kind.STATIC_MUTABLE, site, RULE + type + "." + site.member(), why + REMEDY);
     }
 }

@@ -11,7 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// Text files in the encoding that their byte-order mark names; in UTF-8 where there is none.
+/// Reads text files in the encoding given by their byte-order mark, or in UTF-8 if they have
+/// none.
 public final class TextFile {
 
     private static final String MARK = "\uFEFF";
@@ -27,9 +28,9 @@ public final class TextFile {
 
     private TextFile() {}
 
-    /// The text without its mark.
+    /// Returns the file's text without the byte-order mark.
     ///
-    /// @throws UndecodableException naming the line when it is in another encoding
+    /// @throws UndecodableException if the file is not valid in that encoding
     public static String read(Path file) throws IOException {
         return decode(Files.readAllBytes(file));
     }
@@ -67,16 +68,16 @@ public final class TextFile {
         if (zero >= 0) {
             throw new UndecodableException(
                     text.substring(0, zero),
-                    "a text has no zero bytes: it was saved in UTF-16 without a byte-order mark, or"
-                            + " is no text: save it as UTF-8");
+                    "the file contains a zero byte, so it is binary or UTF-16 without"
+                            + " a byte-order mark; save it as UTF-8");
         }
         if (end.isError()) {
             throw new UndecodableException(
                     text,
-                    "a text is in UTF-8, or begins with the byte-order mark of UTF-16: byte=0x%02X;"
+                    "the byte 0x%02X cannot be decoded;"
                                     .formatted(Byte.toUnsignedInt(bytes[in.position()]))
-                            + " it was saved in an older encoding, such as Windows-1252, or is"
-                            + " damaged there: save it as UTF-8");
+                            + " the file is damaged or uses a legacy encoding such as"
+                            + " Windows-1252; save it as UTF-8");
         }
         return text;
     }

@@ -11,7 +11,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
-/// A folder or jar with classes and the texts beside them.
+/// A class path entry, either a folder or a jar, from which text resources can be listed and
+/// read.
 sealed interface TextPlace {
 
     /// The names of the files in a folder, sorted; none when there is no such folder.
@@ -30,7 +31,7 @@ sealed interface TextPlace {
                 : OpenJar.ALL.computeIfAbsent(place, OpenJar::of);
     }
 
-    /// A folder with packages in it.
+    /// A class folder on the class path.
     record Folder(Path root) implements TextPlace {
 
         @Override
@@ -49,9 +50,10 @@ sealed interface TextPlace {
         }
     }
 
-    /// A jar. Not its file system, which closes for good when a thread is interrupted that reads from it.
+    /// A jar that stays open. It is not read as a zip file system, which closes permanently
+    /// when a reading thread is interrupted.
     ///
-    /// @param names of files by their folder
+    /// @param names the file names in each folder
     record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names) implements TextPlace {
 
         private static final ConcurrentMap<Path, OpenJar> ALL = new ConcurrentHashMap<>();
@@ -73,7 +75,8 @@ sealed interface TextPlace {
                 return new OpenJar(jar, names.build());
             } catch (IOException e) {
                 throw new LoadException(
-                        "the jar cannot be read: file=%s cause=%s".formatted(file, e.getMessage()),
+                        "the jar cannot be read: %s (%s); check that it is a valid jar file"
+                                .formatted(file, e.getMessage()),
                         e);
             }
         }

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Which class a name in a file means, in the language's order: what the file declares, what it
-/// imports by name, its package, what it imports in bulk.
+/// Resolves type names in a source file in Java's order: the file's own declarations,
+/// single-type imports, its package, and then on-demand imports.
 final class TypeNames {
 
     private final ParsedFile file;

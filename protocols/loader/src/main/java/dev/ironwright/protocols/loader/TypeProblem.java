@@ -2,24 +2,24 @@ package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.model.Mistake;
 
-/// The problem of a type that is no value.
+/// The reason why a type cannot be used in states or messages: it is mutable or lacks value
+/// equality.
 ///
-/// @param kind what its flaw leads to
-/// @param rule the rule that it breaks
-/// @param remedy how it usually comes about and what to do
+/// @param rule the requirement that the type violates
+/// @param remedy the consequence and the fix
 record TypeProblem(Mistake.Kind kind, String rule, String remedy) {
 
     static TypeProblem mutable(String remedy) {
         return new TypeProblem(
                 Mistake.Kind.MUTABLE_STATE,
-                "what is in a state or a message never changes",
-                "It can change after it was handed over, and then the past changes too. " + remedy);
+                "states and messages must be immutable",
+                "Modifying the value would corrupt states that were already explored. " + remedy);
     }
 
     static TypeProblem identity(String remedy) {
         return new TypeProblem(
                 Mistake.Kind.IDENTITY_EQUALS,
-                "what is in a state or a message is equal when its values are",
-                "Two that say the same count as different states, without end. " + remedy);
+                "states and messages must be compared by value",
+                "Equal states would count as different, so the search would never end. " + remedy);
     }
 }

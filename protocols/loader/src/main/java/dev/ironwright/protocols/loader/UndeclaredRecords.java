@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds what is written like an action or a claim, does not say that it is one, and is used by
-/// nothing: without `implements Invariant` a record says nothing, and nobody would notice.
+/// Finds unused records that have the methods of an action or claim but lack the `implements`
+/// clause, and would therefore be silently ignored.
 final class UndeclaredRecords {
 
     /// What a part of a model can be, with what must be written for it; the usual one first.
@@ -59,15 +59,16 @@ final class UndeclaredRecords {
     private static Mistake mistake(Class<?> type, Class<?> kind) {
         var others =
                 kind == Invariant.class
-                        ? " A goal says `Reachable`, a limit of the search `Constraint`, a good end"
-                                + " `Final`."
+                        ? " Use `Reachable` for a goal, `Constraint` to bound the"
+                                + " search, or `Final` for terminal states."
                         : "";
         return new Mistake(
                 Mistake.Kind.MALFORMED,
                 Mistake.Site.of(type),
-                "what is written like %s says so: type=%s implements=nothing"
+                "a type has the methods of %s but implements no interface: %s"
                         .formatted(withArticle(kind), type.getSimpleName()),
-                "It would be left out in silence. Write `record %s(…) implements %s`.%s Remove it when it is not needed."
+                ("The checker would ignore it. Write `record %s(…) implements %s`.%s"
+                                + " Remove the type if it is not needed.")
                         .formatted(type.getSimpleName(), header(kind), others));
     }
 

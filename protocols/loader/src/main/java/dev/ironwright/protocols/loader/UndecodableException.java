@@ -2,7 +2,7 @@ package dev.ironwright.protocols.loader;
 
 import java.nio.charset.CharacterCodingException;
 
-/// A file is not in the encoding that it is read in.
+/// Thrown when a text file contains bytes that are invalid in its encoding.
 public final class UndecodableException extends CharacterCodingException {
 
     private static final long serialVersionUID = 1;
@@ -18,12 +18,12 @@ public final class UndecodableException extends CharacterCodingException {
         this.rule = rule;
     }
 
-    /// The line that cannot be read, from 1.
+    /// Returns the 1-based line of the first invalid byte.
     public int line() {
         return line;
     }
 
-    /// The column from which on it cannot be read, from 1.
+    /// Returns the 1-based column of the first invalid byte.
     public int column() {
         return column;
     }

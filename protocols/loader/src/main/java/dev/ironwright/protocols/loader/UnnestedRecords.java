@@ -25,10 +25,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the actions, claims and pictures that are nested neither in the protocol nor in what it implements.
+/// Finds the actions, claims and pictures declared outside the protocol class and its
+/// interfaces.
 ///
-/// @param taken those that count as nested, since they can belong to nothing else
-/// @param left the others, each with the reason
+/// @param taken those added to the model, because they cannot belong to another protocol
+/// @param left those excluded from the model
 record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
 
     /// What a protocol is made of.
@@ -45,7 +46,7 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                     Inbox.class,
                     Change.class);
 
-    /// A part that the model does without.
+    /// An action, claim or picture that is excluded from the model, and the reason.
     record Left(Class<?> type, String why) {
 
         Diagnostic warning(Sources sources) {
@@ -102,7 +103,8 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                 left.add(
                         new Left(
                                 type,
-                                "%s has another part of that name; rename one of them"
+                                ("%s already has an action, claim or picture with that"
+                                                + " name; rename one of them")
                                         .formatted(protocol.getSimpleName())));
             }
         }
@@ -146,7 +148,7 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
     }
 
     private static String amongSeveral(Class<?> protocol, List<Class<?>> rivals) {
-        return "it may belong to any of %s; nest it in the one that it is about"
+        return "it may belong to any of %s; nest it in the intended protocol"
                 .formatted(
                         Stream.concat(Stream.of(protocol), rivals.stream())
                                 .map(Class::getSimpleName)

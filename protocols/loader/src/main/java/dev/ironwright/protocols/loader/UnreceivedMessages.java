@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds messages that are sent and that nothing takes: no action receives them, and neither a claim,
-/// nor ghost variables, nor another message, nor a state speaks of them.
+/// Finds message types that are sent, but that no action receives and no claim, ghost variable,
+/// state or other message refers to.
 final class UnreceivedMessages {
 
     private final Model model;
@@ -43,9 +43,9 @@ final class UnreceivedMessages {
     }
 
     private static String words(Class<?> type) {
-        return ("the message %1$s is sent and never received: no action takes it and no claim reads"
-                    + " it. Usually the action for it is missing, or receives another type: write"
-                    + " `implements Receive<…, %1$s>`")
+        return ("the message %1$s is sent but never received by an action or read by a claim. Add"
+                    + " an action that `implements Receive<…, %1$s>`, or correct the message type"
+                    + " of an existing one")
                 .formatted(type.getSimpleName());
     }
 

@@ -22,10 +22,10 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
-/// Judges types: a value never changes, and equals whatever says the same.
+/// Checks that a type is immutable and compared by value.
 ///
-/// What a type does not tell is left to the check itself, which runs each step twice: a `List` may
-/// be one that can change.
+/// Cases that the declared type does not reveal, such as a mutable `List`, are left to the
+/// search, which runs each step twice.
 ///
 /// @param own the model's classes
 record ValueTypes(Set<Class<?>> own) {
@@ -81,7 +81,7 @@ record ValueTypes(Set<Class<?>> own) {
                 ? Optional.empty()
                 : Optional.of(
                         TypeProblem.identity(
-                                "%s has no equals of its own; write it as a record."
+                                "%s does not override equals; declare it as a record."
                                         .formatted(type.getSimpleName())));
     }
 
@@ -92,19 +92,22 @@ record ValueTypes(Set<Class<?>> own) {
         if (changes(type)) {
             return Optional.of(
                     TypeProblem.mutable(
-                            "Declare List, Set or Map and copy it in the compact constructor, or"
-                                    + " take one of Guava's Immutable collections."));
+                            "Declare a List, Set or Map and copy it in the compact"
+                                    + " constructor, or use one of Guava's immutable"
+                                    + " collections."));
         }
         if (type.isAnnotationPresent(FunctionalInterface.class)) {
             return Optional.of(
                     TypeProblem.identity(
-                            "Functions are equal to themselves alone; take an enum or a record."));
+                            "Functions are compared by identity; use an enum or a record."));
         }
         var single = type == Class.class || type == Void.class;
         return single || Modifier.isAbstract(type.getModifiers()) || comparesValues(type)
                 ? Optional.empty()
                 : Optional.of(
-                        TypeProblem.identity("%s has no equals.".formatted(type.getSimpleName())));
+                        TypeProblem.identity(
+                                "%s does not override equals; use a record instead."
+                                        .formatted(type.getSimpleName())));
     }
 
     private static boolean changes(Class<?> type) {
@@ -122,7 +125,7 @@ record ValueTypes(Set<Class<?>> own) {
         try {
             return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("every class has equals: " + type, e);
+            throw new IllegalStateException("cannot find the equals method of " + type, e);
         }
     }
 

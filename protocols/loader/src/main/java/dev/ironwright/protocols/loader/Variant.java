@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A model as somebody wants it checked: with a seeded bug, or, when no line of its source is
-/// changed, as a configuration: within bounds that have a name and a story.
+/// A named variation of a model: either a seeded bug, which patches the source, or a
+/// configuration, which only selects bounds and goals.
 ///
-/// @param story what was changed and what comes of it, for a person
-/// @param expect the verdict that a check must find, such as `violated Agreement 7`
-/// @param settings the bounds that it is to be checked with
-/// @param goals the goals that are asked; all of them when there are none
-/// @param hunks how the source is changed
+/// @param story a description of the change and its effect
+/// @param expect the expected verdict, such as `violated Agreement 7`
+/// @param settings the bounds to check it with
+/// @param goals the reachability goals to check; all if empty
+/// @param hunks the source changes
 public record Variant(
         String name,
         String story,
@@ -20,9 +20,9 @@ public record Variant(
         List<String> goals,
         List<Hunk> hunks) {
 
-    /// Lines that are replaced. Indentation does not matter where they are looked for.
+    /// A replacement of source lines. The old lines are matched ignoring indentation.
     ///
-    /// @param line where the hunk begins in the variant's file
+    /// @param line the first line of the hunk in the variant file
     public record Hunk(int line, List<String> oldLines, List<String> newLines) {
 
         public Hunk {
@@ -37,7 +37,7 @@ public record Variant(
         hunks = List.copyOf(hunks);
     }
 
-    /// True when the source is as it is and only the bounds are chosen.
+    /// Returns true if this variant does not change the source.
     public boolean isConfiguration() {
         return hunks.isEmpty();
     }

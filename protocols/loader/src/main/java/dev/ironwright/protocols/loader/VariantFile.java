@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads the text of a [Variant].
+/// Parses a `.variant` file into a [Variant].
 ///
-/// First its story; a line `expect: violated Agreement 7`; lines `set: acceptors=3` and `goal: Decided`;
-/// then hunks with blank lines between them, each of lines that start with `-` and lines that start
-/// with `+`.
+/// The header has a free-text description and lines such as `expect: violated Agreement 7`,
+/// `set: acceptors=3` and `goal: Decided`. Hunks follow, separated by blank lines. Each has old
+/// lines starting with `-` and then new lines starting with `+`.
 final class VariantFile {
 
     private final SourceFile file;
@@ -50,7 +50,7 @@ final class VariantFile {
         if (hunks.isEmpty() && settings.isEmpty() && goals.isEmpty()) {
             throw wrong(
                     lines.size(),
-                    "a variant changes something: hunks=0; write lines `- old` and `+ new`, or"
+                    "the variant changes nothing; add `- old` and `+ new` lines, or"
                             + " `set: name=value`");
         }
     }
@@ -61,7 +61,7 @@ final class VariantFile {
         } else if (line.startsWith("set:")) {
             var setting = line.substring("set:".length()).split("=", 2);
             if (setting.length < 2) {
-                throw wrong(number, "a setting has a name and a value: write `set: name=value`");
+                throw wrong(number, "the setting has no value; write `set: name=value`");
             }
             settings.put(setting[0].strip(), setting[1].strip());
         } else if (line.startsWith("goal:")) {
@@ -82,13 +82,15 @@ final class VariantFile {
             if (!isEdit(line) || (line.charAt(0) == '-' && !newLines.isEmpty())) {
                 throw wrong(
                         at + 1,
-                        "a hunk is lines `- old` and then lines `+ new`; a blank line ends it");
+                        "unexpected line in a hunk; write `- old` lines, then `+ new`"
+                                + " lines, then a blank line");
             }
             (line.charAt(0) == '-' ? oldLines : newLines)
                     .add(line.length() < 2 ? "" : line.substring(2));
         }
         if (oldLines.isEmpty()) {
-            throw wrong(begin + 1, "a hunk says where it belongs: begin it with a line `- old`");
+            throw wrong(
+                    begin + 1, "the hunk has no lines to replace; begin it with a `- old` line");
         }
         hunks.add(new Variant.Hunk(begin + 1, oldLines, newLines));
         return at;

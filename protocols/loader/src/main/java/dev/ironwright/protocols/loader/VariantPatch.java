@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.internal.ClosestName;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Applies a [Variant] to the sources that it changes.
+/// Applies the source changes of a [Variant] to a model's files.
 ///
-/// @param file the variant's file, which complaints are about
+/// @param file the variant's file, for error messages
 record VariantPatch(SourceFile file, Variant variant) {
 
     /// The variant in this file, which is named `[Model.]variant.variant`.
@@ -30,13 +32,13 @@ record VariantPatch(SourceFile file, Variant variant) {
         var names = files.stream().map(VariantPatch::nameOf).toList();
         if (!names.contains(wanted)) {
             throw new LoadException(
-                    "no such variant: model=%s wanted=%s%s"
+                    "no such variant of %s: %s%s"
                             .formatted(model, wanted, ClosestName.suggestion(wanted, names)));
         }
         return read(files.get(names.indexOf(wanted)));
     }
 
-    /// Where the old lines of a hunk occur.
+    /// A source location that matches the old lines of a hunk.
     private record Spot(SourceFile file, int line) {
 
         @Override
@@ -60,14 +62,18 @@ record VariantPatch(SourceFile file, Variant variant) {
             var spot = found.getFirst();
             var there = places.computeIfAbsent(spot.file, _ -> new TreeMap<>());
             if (overlaps(there, spot.line, hunk)) {
-                complaints.add(about(hunk, "two hunks change the same lines: line=" + spot));
+                complaints.add(
+                        about(
+                                hunk,
+                                "two hunks change the same lines; merge the hunks that overlap at "
+                                        + spot));
             } else {
                 there.put(spot.line, hunk);
             }
         }
         if (!complaints.isEmpty()) {
             throw new LoadException(
-                    "the variant does not fit its source: variant=%s source=%s"
+                    "the variant %s does not match the source in %s"
                             .formatted(variant.name(), names(sources)),
                     complaints);
         }
@@ -133,13 +139,13 @@ record VariantPatch(SourceFile file, Variant variant) {
     private Diagnostic complaint(Variant.Hunk hunk, List<SourceFile> sources, List<Spot> found) {
         return about(
                 hunk,
-                "the old lines of a hunk occur exactly once in the source: source=%s matches=%d%s"
+                "the old lines of a hunk must occur exactly once in %s, but occur %d times%s"
                         .formatted(
                                 names(sources),
                                 found.size(),
                                 found.isEmpty()
                                         ? "; copy them from the source"
-                                        : " lines=%s; add a line before or after"
+                                        : " at %s; add a line of context before or after"
                                                 .formatted(found)));
     }
 

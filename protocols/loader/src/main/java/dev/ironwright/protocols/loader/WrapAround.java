@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Tells where wrapping round is meant: where bits are mixed or masked.
+/// Identifies the arithmetic instructions in which wrap-around is assumed to be intended.
 ///
-/// A sum, difference, product or cast may wrap when its result is an operand of `&`, `|`, `^`, `~`,
-/// `<<` or `>>>`, at once or by way of further ones; and a cast, when what it is given comes from
-/// such an operation or from `>>`.
+/// A sum, difference, product or cast may wrap if its result flows, directly or through more
+/// such arithmetic, into `&`, `|`, `^`, `~`, `<<` or `>>>`. A cast may also wrap if its operand
+/// comes from one of these operators or from `>>`.
 final class WrapAround {
 
     private static final Set<Opcode> BITS =

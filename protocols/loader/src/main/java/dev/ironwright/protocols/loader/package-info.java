@@ -1,6 +1,5 @@
-/// Turns a name, a `.java` file, a folder or a jar into a model, and says what is wrong with it.
-///
-/// Start at [Loader] and [Library]. Nothing here runs a step.
+/// Loads a model from a built-in name, Java file, folder or jar, and scans it for modelling
+/// errors without running any step. The entry points are [Loader] and [Library].
 @NullMarked
 package dev.ironwright.protocols.loader;
 

@@ -2,6 +2,8 @@ package dev.ironwright.protocols.loader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.protocols.internal.ClosestName;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +37,7 @@ class ClosestNameTest {
         assertEquals(Optional.of("lock"), ClosestName.to("lok", names));
         assertEquals(Optional.empty(), ClosestName.to("raft", names));
         assertEquals(
-                " available=[a, b]; did you mean a?",
+                "; choose one of [a, b]; did you mean a?",
                 ClosestName.suggestion("a1", List.of("b", "a")));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/// What overflows in a model is an error, but for hashes.
+/// Tests that integer overflow in a model is an error, except in hash computations.
 class ExactArithmeticTest {
 
     private static final String OVERFLOW = "overflow";

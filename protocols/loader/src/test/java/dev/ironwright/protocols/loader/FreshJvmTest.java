@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What only shows in a JVM of its own.
+/// Tests loader behaviour that requires a separate JVM, such as a missing compiler.
 class FreshJvmTest {
 
     /// Loads the model that it is given and says what came of it.
@@ -50,7 +50,7 @@ class FreshJvmTest {
     void aJavaWithoutACompilerIsNamed() throws IOException {
         var options = List.of("--limit-modules", "java.compiler,java.logging,jdk.zipfs");
         var said = load(options, "lamp-post:stays-dark");
-        assertTrue(said.contains("refused a model is compiled by the JDK's compiler"), said);
+        assertTrue(said.contains("refused the Java runtime at "), said);
         assertTrue(load(options, "lamp-post").contains("loaded lamp-post"));
     }
 }

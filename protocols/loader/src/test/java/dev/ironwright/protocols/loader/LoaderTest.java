@@ -139,25 +139,29 @@ class LoaderTest {
         Files.createDirectory(folder.resolve("empty"));
         Files.write(folder.resolve("Latin.java"), new byte[] {'/', '/', (byte) 0xE9});
         assertTrue(
-                refusal(folder.resolve("None.java").toString()).startsWith("no such file: file="));
+                refusal(folder.resolve("None.java").toString())
+                        .startsWith("no such file: " + folder));
         assertTrue(
-                refusal(folder.resolve("none.jar").toString()).startsWith("no such file: file="));
-        assertTrue(refusal(folder.resolve("empty").toString()).contains("files=0"));
+                refusal(folder.resolve("none.jar").toString())
+                        .startsWith("no such file: " + folder));
+        assertTrue(refusal(folder.resolve("empty").toString()).contains("no .java files"));
         assertTrue(refusal(folder.resolve("Latin.java").toString()).contains("line 1: "));
         assertTrue(refusal(write("bad.jar", "no jar")).startsWith("the jar cannot be read"));
-        assertTrue(refusal(write("model.txt", "")).startsWith("a model is a built-in name"));
+        assertTrue(
+                refusal(write("model.txt", "")).contains("not a model; specify a built-in name"));
     }
 
     @Test
     void anUnknownNameListsWhatThereIsAndSuggestsTheNearest() {
         assertEquals(
-                "no such model: wanted=lampost available=[lamp-post]; did you mean lamp-post?",
+                "no such model: lampost; choose one of [lamp-post]; did you mean lamp-post?",
                 refusal("lampost"));
-        assertEquals("no such model: wanted=raft available=[lamp-post]", refusal("raft"));
+        assertEquals("no such model: raft; choose one of [lamp-post]", refusal("raft"));
         assertEquals(
-                "no such model: wanted=lamp available=[lamp-post]", refusal("lamp:stays-dark"));
+                "no such model: lamp; choose one of [lamp-post]; did you mean lamp-post?",
+                refusal("lamp:stays-dark"));
         assertEquals(
-                "no such variant: model=lamp-post wanted=stay-dark available=[stays-dark];"
+                "no such variant of lamp-post: stay-dark; choose one of [stays-dark];"
                         + " did you mean stays-dark?",
                 refusal("lamp-post:stay-dark"));
     }
@@ -165,11 +169,11 @@ class LoaderTest {
     @Test
     void aModelIsOneProtocol() throws IOException {
         var none = complaint(write("None.java", "class None {}"));
-        assertTrue(none.contains("a model has a class that implements Protocol"), none);
+        assertTrue(none.contains("no class implements Protocol"), none);
         var _ = write("two/Toy.java", TOY.text());
         var _ = write("two/Doll.java", TOY.text().replace("Toy", "Doll"));
         var several = complaint(folder.resolve("two").toString());
-        assertTrue(several.contains("protocols=[toys.Doll, toys.Toy]"), several);
+        assertTrue(several.contains("protocols: [toys.Doll, toys.Toy]"), several);
     }
 
     private static String complaint(String spec) {
@@ -210,7 +214,7 @@ class LoaderTest {
         var classes = new HashMap<>(Compilation.of(List.of(model, part), List.of()).classes());
         classes.remove("toys.Part");
         var refused = refusal(jar("toys.jar", classes, Map.of()).toString());
-        assertTrue(refused.contains("missing=toys/Part"), refused);
+        assertTrue(refused.contains("not found: toys/Part"), refused);
     }
 
     @Test
@@ -231,9 +235,10 @@ class LoaderTest {
         var loaded = Loader.load(file + ":starts-late");
         assertEquals("toy:starts-late", loaded.name());
         assertTrue(loaded.sources().files().getFirst().text().contains("late()"));
-        assertTrue(refusal(file + ":odd").contains("available=[broken, starts-late]"));
+        assertTrue(refusal(file + ":odd").contains("one of [broken, starts-late]"));
         assertEquals("toy:starts-late", Loader.load(folder + ":starts-late").name());
-        assertTrue(refusal(folder + ":odd").startsWith("the variant does not fit its source"));
+        assertTrue(
+                refusal(folder + ":odd").startsWith("the variant odd does not match the source"));
     }
 
     @Test

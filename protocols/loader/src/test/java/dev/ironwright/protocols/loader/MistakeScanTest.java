@@ -62,7 +62,7 @@ class MistakeScanTest {
         var model = ModelText.with("", "record Note(int[] cells) implements Message {}");
         var mistake = ModelText.mistakesIn(model).getFirst();
         assertEquals(
-                "what is in a state or a message never changes: component=Note.cells type=int[]",
+                "states and messages must be immutable, but found int[] in Note.cells",
                 mistake.what());
         assertEquals("toys.Toy$Note", mistake.site().type());
         assertEquals("cells", mistake.site().member());

@@ -7,7 +7,7 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.List;
 
-/// Small models as text.
+/// Builds the source text of small models for loader tests.
 final class ModelText {
 
     private ModelText() {}

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which files of a project form a model.
+/// Tests which source files of a project the loader includes in a model.
 class ProjectLoadingTest {
 
     private static final String TOY = ModelText.with("", "").text();

@@ -15,7 +15,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Files as editors, systems and older tools leave them.
+/// Tests reading sources with different encodings, unusual names and hidden editor files.
 class SourceReaderTest {
 
     private static final SourceFile TOY = ModelText.with("", "/// Größe.\nrecord Size(int n) {}");
@@ -64,7 +64,7 @@ class SourceReaderTest {
     @ValueSource(strings = {"", " ", ":small"})
     void noNameIsNoModel(String spec) {
         var refused = assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
-        assertTrue(refused.startsWith("a model has a name"), refused);
+        assertTrue(refused.startsWith("the model name \"" + spec + "\" is empty"), refused);
     }
 
     @ParameterizedTest
@@ -84,8 +84,8 @@ class SourceReaderTest {
             delimiter = '|',
             textBlock =
                     """
-                    windows-1252 | 3 | byte=0xE9
-                    IBM850       | 3 | byte=0x82
+                    windows-1252 | 3 | byte 0xE9
+                    IBM850       | 3 | byte 0x82
                     UTF-16LE     | 1 | UTF-16 without a byte-order mark
                     """)
     void anEncodingWithoutAMarkIsRefusedWithItsLine(String charset, int line, String cause)

@@ -56,8 +56,8 @@ class StateExpressionTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "host0.n + | no whole Java expression",
-                "1; } int more() { return 2 | no whole Java expression",
+                "host0.n + | not a complete Java expression",
+                "1; } int more() { return 2 | not a complete Java expression",
                 "host0.m | cannot find symbol",
                 "host1.n | variable host1",
                 "System.nanoTime() | System.nanoTime",

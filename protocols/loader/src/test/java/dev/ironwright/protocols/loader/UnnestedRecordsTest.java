@@ -19,7 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What stands beside a protocol's class, and what does not say what it is.
+/// Tests actions and claims declared outside the protocol class or without an `implements`
+/// clause.
 class UnnestedRecordsTest {
 
     private static final String HEAD =
@@ -121,7 +122,7 @@ class UnnestedRecordsTest {
         var model = ModelText.with("import java.util.*;", record);
         var thrown = assertThrows(MistakeException.class, () -> Loader.compile(List.of(model)));
         var mistake = thrown.mistake();
-        assertTrue(mistake.what().contains("written like " + kind + " "), mistake.what());
+        assertTrue(mistake.what().contains("has the methods of " + kind + " "), mistake.what());
         assertTrue(model.line(mistake.site().line()).contains("record Lost"), mistake::toString);
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/// A message that is sent, and that nothing takes.
+/// Tests the warning for messages that are sent but never received.
 class UnreceivedMessagesTest {
 
     private static final String CALL =
@@ -31,7 +31,7 @@ class UnreceivedMessagesTest {
     @Test
     void itIsNamedWithItsLine() {
         var warning = warnings("").getFirst();
-        assertTrue(warning.message().contains("Hello is sent and never received"));
+        assertTrue(warning.message().contains("Hello is sent but never received"));
         assertTrue(warning.sourceLine().contains("record Hello"), warning.render());
     }
 

@@ -109,9 +109,9 @@ class VariantTest {
         var complaints = complaints("Story.\n\n- return 5;\n+ return 6;\n\n- }\n+ };\n");
         assertEquals(List.of(3, 6), complaints.stream().map(Diagnostic::line).toList());
         assertEquals("Toy.odd.variant", complaints.getFirst().file());
-        assertTrue(complaints.get(0).message().contains("matches=0"), complaints::toString);
+        assertTrue(complaints.get(0).message().contains("occur 0 times"), complaints::toString);
         assertTrue(
-                complaints.get(1).message().contains("lines=[Toy.java:4, Toy.java:8, Toy.java:9]"),
+                complaints.get(1).message().contains("at [Toy.java:4, Toy.java:8, Toy.java:9]"),
                 complaints::toString);
     }
 
@@ -128,11 +128,11 @@ class VariantTest {
             delimiter = '|',
             textBlock =
                     """
-                    Only a story.                   | 1 | a variant changes something
-                    + return 1;                     | 1 | a hunk says where it belongs
-                    - return 1;~+ return 2;~- x     | 3 | a hunk is lines
-                    - return 1;~return 2;           | 2 | a hunk is lines
-                    Story.~set: acceptors~- a~+ b   | 2 | a setting has a name and a value
+                    Only a story.                   | 1 | the variant changes nothing
+                    + return 1;                     | 1 | the hunk has no lines to replace
+                    - return 1;~+ return 2;~- x     | 3 | unexpected line in a hunk
+                    - return 1;~return 2;           | 2 | unexpected line in a hunk
+                    Story.~set: acceptors~- a~+ b   | 2 | the setting has no value
                     """)
     void aVariantThatCannotBeReadIsNamedWithItsLine(String text, int line, String rule) {
         var complaint = complaints(text.replace('~', '\n')).getFirst();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/// What an editor asks while a model is being written.
+/// Tests the editor services: code completion and renaming.
 class WritingTest {
 
     private static final SourceFile BESIDE =
@@ -112,10 +112,10 @@ class WritingTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "return |skip(; leap; no name that this model declares",
-                "Outcome<Host> |step(Host self, Local at) {; leap; no name that this model"
+                "return |skip(; leap; Select a name that this model declares",
+                "Outcome<Host> |step(Host self, Local at) {; leap; Select a name that this model"
                         + " declares",
-                "log.|length(); 2nd; no name in Java",
+                "log.|length(); 2nd; not a valid Java identifier",
                 "log.|length(); entries; would not compile",
                 "var |more; self; would not compile"
             })

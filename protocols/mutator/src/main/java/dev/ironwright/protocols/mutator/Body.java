@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A method that actions run.
+/// A method that is reachable from a model's actions, and is therefore a target for mutation.
 record Body(Text text, TypeDeclaration<?> type, MethodDeclaration method) {
 
     /// Its type and name, such as `Accept.step`.

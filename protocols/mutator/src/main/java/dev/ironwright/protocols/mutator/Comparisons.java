@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Weakens quorums and the like: comparisons that let one more or one less pass, `n / 2 + 1` that
-/// becomes `n / 2`, all that becomes any.
+/// Mutates comparisons and quorum tests: introduces off-by-one errors, replaces `n / 2 + 1`
+/// with `n / 2`, and replaces `allMatch` with `anyMatch`.
 final class Comparisons {
 
     private static final Map<BinaryExpr.Operator, BinaryExpr.Operator> NEXT =
@@ -38,7 +38,7 @@ final class Comparisons {
                         .map(call ->
                                 Edit.replace(
                                         Kind.QUORUM,
-                                        "lets any do where all must",
+                                        "replaces allMatch with anyMatch",
                                         body,
                                         call.getName(),
                                         "anyMatch")));
@@ -85,7 +85,7 @@ final class Comparisons {
         var between = content.substring(begin, end);
         return new Edit(
                 Kind.QUORUM,
-                "compares by %s instead of %s".formatted(operator.asString(), old),
+                "compares with %s instead of %s".formatted(operator.asString(), old),
                 body,
                 begin,
                 end,

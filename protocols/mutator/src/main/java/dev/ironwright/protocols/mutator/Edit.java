@@ -6,11 +6,11 @@ import dev.ironwright.protocols.loader.SourceFile;
 
 import java.util.List;
 
-/// A part of a source file that is written otherwise.
+/// A text replacement in a source file that produces one mutant.
 ///
-/// @param what what was done, such as `sends it twice`
-/// @param begin offset of the first character that goes
-/// @param end offset after the last one
+/// @param what a description, such as `sends the message twice`
+/// @param begin the offset of the first replaced character
+/// @param end the offset after the last replaced character
 record Edit(Kind kind, String what, Body body, int begin, int end, String replacement) {
 
     /// Writes this instead of the node.

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Drops guards: `if (…) return skip(…);`, and in helpers `if (…) return this;`. Of a guard with
-/// several conditions each is also dropped alone, and so is each condition for doing something.
+/// Creates mutants by removing guards, such as `if (…) return skip(…);` or `if (…) return
+/// this;`, and by removing single operands of `&&` and `||` conditions.
 final class Guards {
 
     private static final Set<String> REFUSALS = Set.of("skip", "stay");

@@ -5,8 +5,8 @@ import dev.ironwright.protocols.loader.SourceFile;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The change of a mutant as the file of a seeded bug says it: old lines that occur once in the model, and new
-/// ones.
+/// Formats a mutant's change as a hunk of a `.variant` file, with enough context for the old
+/// lines to be unique in the model.
 final class Hunk {
 
     private final List<SourceFile> files;

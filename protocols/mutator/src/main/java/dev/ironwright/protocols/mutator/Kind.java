@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// What is done to a model.
+/// The categories of mutation.
 public enum Kind {
     /// A guard, or a part of its condition, is dropped.
     GUARD("guard"),
-    /// A comparison lets one more or one less pass, or a majority is counted with one too few.
+    /// A comparison is off by one, or a quorum is too small.
     QUORUM("quorum"),
     /// A field of the next state keeps its old value.
     UPDATE("update"),
-    /// What is sent is not sent, or sent twice.
+    /// A message is omitted or sent twice.
     SEND("send");
 
     private final String label;

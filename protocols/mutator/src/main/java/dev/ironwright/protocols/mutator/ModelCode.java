@@ -27,13 +27,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the actions of a model run: their own methods and those of the model that they call.
+/// The methods of a model that its actions can reach.
 ///
-/// Calls are followed by name and number of arguments, which finds too much rather than too little.
-/// What claims, ghost variables and specifications say is left alone: it is what mutants are held to.
+/// Calls are resolved by name and argument count, which over-approximates. Claims, ghost
+/// variables and specifications are excluded, because mutants are checked against them.
 ///
-/// @param bodies in the order of the text
-/// @param records the records of the model by simple name
+/// @param bodies the methods, in source order
+/// @param records the model's records, by simple name
 record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
 
     private static final Set<String> JUDGES =
@@ -79,7 +79,8 @@ record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
         var result = new JavaParser(level).parse(file.text());
         if (!result.isSuccessful()) {
             throw new MutationException(
-                    "a model is read by a parser of its own to be changed: file=%s problem=%s"
+                    ("the mutation tool cannot parse %s: %s; rewrite that construct in"
+                                    + " simpler syntax")
                             .formatted(file.name(), result.getProblems().getFirst().getMessage()));
         }
         return result.getResult().orElseThrow();

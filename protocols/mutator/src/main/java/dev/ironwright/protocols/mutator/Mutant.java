@@ -5,14 +5,14 @@ import dev.ironwright.protocols.loader.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A model with one small change.
+/// A copy of a model's sources with one small change, for mutation testing.
 ///
-/// @param id from 1, in the order of the text
-/// @param where the record or class and the method that it changes, such as `Accept.step`
-/// @param what what was done, such as `sends it twice`
-/// @param place where the change begins
-/// @param diff the lines that differ, `- ` before the old and `+ ` before the new ones
-/// @param sources all files of the model with the change
+/// @param id the 1-based number, in source order
+/// @param where the changed method, such as `Accept.step`
+/// @param what a description, such as `sends the message twice`
+/// @param place the location of the change
+/// @param diff the old lines prefixed with `- `, then the new lines prefixed with `+ `
+/// @param sources all files of the mutated model
 public record Mutant(
         int id,
         Kind kind,
@@ -22,9 +22,7 @@ public record Mutant(
         List<String> diff,
         List<SourceFile> sources) {
 
-    /// A line of a file.
-    ///
-    /// @param line from 1
+    /// A file name and a 1-based line number.
     public record Place(String file, int line) {
 
         @Override
@@ -51,9 +49,9 @@ public record Mutant(
                 changed);
     }
 
-    /// The lines that change the model to this mutant, as the file of a seeded bug has them.
+    /// Returns the change as a hunk of a `.variant` file.
     ///
-    /// @param files of the model itself
+    /// @param files the sources of the original model
     public List<String> hunk(List<SourceFile> files) {
         return new Hunk(files, this).lines();
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.protocols.mutator;
 
-/// A model of which no mutants can be made; the message says why.
+/// Thrown when a model cannot be mutated because its source is missing or cannot be parsed.
 public final class MutationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

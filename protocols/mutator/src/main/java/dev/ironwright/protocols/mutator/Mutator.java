@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Makes mutants of a model: each is the model with one small change in what its actions run. Start
-/// here.
+/// Generates the mutants of a model. Each has one small change in code that the actions
+/// execute.
 public final class Mutator {
 
     private static final Comparator<Edit> ORDER =
@@ -19,18 +19,17 @@ public final class Mutator {
 
     private Mutator() {}
 
-    /// All mutants, in the order of the text; the same each time.
+    /// Returns all mutants in source order. Some may not compile, because types are not
+    /// resolved.
     ///
-    /// Not all of them compile, since types are not looked at.
-    ///
-    /// @throws MutationException when there is no source, or one that cannot be parsed
+    /// @throws MutationException if the source is missing or cannot be parsed
     public static List<Mutant> mutants(Loaded loaded) {
         var files = loaded.sources().files();
         if (files.isEmpty()) {
             throw new MutationException(
-                    "mutants are made from the model's source: model=%s sources=0; name its .java"
+                    "the model %s has no source to mutate; specify its .java"
                                     .formatted(loaded.name())
-                            + " file, or a jar that holds it");
+                            + " file, or a jar that contains the source");
         }
         var edits = edits(ModelCode.of(loaded));
         return IntStream.range(0, edits.size())

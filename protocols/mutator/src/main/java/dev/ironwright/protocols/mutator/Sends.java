@@ -6,7 +6,7 @@ import com.github.javaparser.ast.expr.MethodCallExpr;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Leaves out what is sent, and sends it twice.
+/// Creates mutants that omit or repeat a `send`, `broadcast` or `sendAll` call.
 final class Sends {
 
     /// How many arguments each of them has.
@@ -28,14 +28,19 @@ final class Sends {
 
     private static Edit without(MethodCallExpr call, Body body) {
         return new Edit(
-                Kind.SEND, "does not send it", body, endOfScope(call, body), end(call, body), "");
+                Kind.SEND,
+                "does not send the message",
+                body,
+                endOfScope(call, body),
+                end(call, body),
+                "");
     }
 
     private static Edit twice(MethodCallExpr call, Body body) {
         var content = body.text().file().text();
         int end = end(call, body);
         var sending = content.substring(endOfScope(call, body), end);
-        return new Edit(Kind.SEND, "sends it twice", body, end, end, sending);
+        return new Edit(Kind.SEND, "sends the message twice", body, end, end, sending);
     }
 
     private static int endOfScope(MethodCallExpr call, Body body) {

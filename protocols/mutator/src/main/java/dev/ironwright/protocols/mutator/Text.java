@@ -8,7 +8,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A source file in which syntax nodes are places.
+/// Maps the syntax nodes of a source file to character offsets.
 ///
 /// @param lineStarts the offset at which each line begins
 record Text(SourceFile file, List<Integer> lineStarts) {

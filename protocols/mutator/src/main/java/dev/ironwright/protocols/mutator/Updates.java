@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Lets fields of the next state keep what they were: one argument where a record is made from an
-/// older value of itself, all of them where a method of the record makes it, and what is written to
-/// shared variables.
+/// Creates mutants that omit a state update: a field keeps its old value, a call that returns a
+/// modified record is removed, or a write to the shared variables is removed.
 final class Updates {
 
     private final ModelCode code;
@@ -68,7 +67,7 @@ final class Updates {
                 .filter(call -> !isSaidByOneField(call))
                 .map(call -> {
                     var scope = body.text().of(call.getScope().orElseThrow());
-                    var what = "leaves out `" + call.getNameAsString() + "`";
+                    var what = "omits the call to `" + call.getNameAsString() + "`";
                     return Edit.replace(Kind.UPDATE, what, body, call, scope);
                 });
     }

@@ -1,7 +1,8 @@
-/// Changes a model's source in small ways that its claims ought to notice.
+/// Generates source mutants of a model, to test whether its claims detect bugs.
 ///
-/// Start at [Mutator]. [ModelCode] finds what the actions run; [Guards], [Comparisons], [Updates]
-/// and [Sends] each propose edits of one kind. Nothing is compiled or explored here.
+/// The entry point is [Mutator]. [ModelCode] finds the methods to mutate, and [Guards],
+/// [Comparisons], [Updates] and [Sends] each propose one kind of edit. Callers compile and
+/// check the mutants.
 @NullMarked
 package dev.ironwright.protocols.mutator;
 

@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Which mutants a model has; `Poll.java` and `Teller.java` are one spread over two files.
+/// Tests the mutants generated for a model that spans `Poll.java` and `Teller.java`.
 class MutatorTest {
 
     private static List<Mutant> mutants;
@@ -64,19 +64,19 @@ class MutatorTest {
                     guard  ~ Ask.step         ~ drops the guard              ~
                     guard  ~ Ask.step         ~ drops a part of the condition ~ if (self.round() >= 1) return skip("has asked");
                     guard  ~ Ask.step         ~ drops a part of the condition ~ if (!self.heard().isEmpty()) return skip("has asked");
-                    quorum ~ Ask.step         ~ compares by > instead of >=  ~ if (self.round() > 1 || !self.heard().isEmpty()) return skip("has asked");
-                    update ~ Ask.step         ~ leaves out `asking`          ~ return to(self).broadcast(at.hosts(Voter.class), new Open(1));
-                    send   ~ Ask.step         ~ does not send it             ~ return to(self.asking());
-                    send   ~ Ask.step         ~ sends it twice               ~ .broadcast(at.hosts(Voter.class), new Open(1)).broadcast(at.hosts(Voter.class), new Open(1));
+                    quorum ~ Ask.step         ~ compares with > instead of >=  ~ if (self.round() > 1 || !self.heard().isEmpty()) return skip("has asked");
+                    update ~ Ask.step         ~ omits the call to `asking`          ~ return to(self).broadcast(at.hosts(Voter.class), new Open(1));
+                    send   ~ Ask.step         ~ does not send the message             ~ return to(self.asking());
+                    send   ~ Ask.step         ~ sends the message twice               ~ .broadcast(at.hosts(Voter.class), new Open(1)).broadcast(at.hosts(Voter.class), new Open(1));
                     guard  ~ Cast.step        ~ drops the guard              ~ return to(new Voter(round, true)).send(in.source(), new Vote(round));
-                    quorum ~ Cast.step        ~ compares by <= instead of <  ~ return self.round <= round
+                    quorum ~ Cast.step        ~ compares with <= instead of <  ~ return self.round <= round
                     update ~ Cast.step        ~ does not update `round`      ~ ? to(new Voter(self.round(), true)).send(in.source(), new Vote(round))
                     update ~ Cast.step        ~ does not update `voted`      ~ ? to(new Voter(round, self.voted())).send(in.source(), new Vote(round))
-                    send   ~ Cast.step        ~ does not send it             ~ ? to(new Voter(round, true))
+                    send   ~ Cast.step        ~ does not send the message             ~ ? to(new Voter(round, true))
                     guard  ~ Hear.step        ~ drops the guard              ~
-                    quorum ~ Hear.step        ~ compares by < instead of !=  ~ if (in.message().round() < self.round()) {
-                    quorum ~ Hear.step        ~ compares by > instead of !=  ~ if (in.message().round() > self.round()) {
-                    quorum ~ Hear.step        ~ compares by > instead of >=  ~ if (self.heard().size() > bounds.majority()) return skip("has heard enough");
+                    quorum ~ Hear.step        ~ compares with < instead of !=  ~ if (in.message().round() < self.round()) {
+                    quorum ~ Hear.step        ~ compares with > instead of !=  ~ if (in.message().round() > self.round()) {
+                    quorum ~ Hear.step        ~ compares with > instead of >=  ~ if (self.heard().size() > bounds.majority()) return skip("has heard enough");
                     quorum ~ Bounds.majority  ~ counts one less than a majority ~ return voters / 2;
                     update ~ Teller.asking    ~ does not update `round`      ~ return new Teller(this.round(), Set.of());
                     guard  ~ Teller.hearing   ~ drops the guard              ~
@@ -109,7 +109,7 @@ class MutatorTest {
 
     @Test
     void theOneUpdateOfAMethodIsLeftOutOnce() {
-        assertFalse(mutants.stream().anyMatch(m -> m.what().equals("leaves out `hearing`")));
+        assertFalse(mutants.stream().anyMatch(m -> m.what().equals("omits the call to `hearing`")));
     }
 
     @Test

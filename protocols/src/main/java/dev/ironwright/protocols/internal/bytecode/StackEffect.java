@@ -29,7 +29,7 @@ import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
-/// How many words an instruction takes from the stack and then puts there.
+/// The number of operand stack slots that a bytecode instruction pops and pushes.
 public record StackEffect(int taken, int given) {
 
     private static final StackEffect NONE = new StackEffect(0, 0);

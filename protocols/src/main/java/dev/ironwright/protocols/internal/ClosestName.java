@@ -1,34 +1,39 @@
-package dev.ironwright.protocols.loader;
+package dev.ironwright.protocols.internal;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Finds the name that was probably meant.
-final class ClosestName {
+/// Suggests a correction for a misspelled name.
+public final class ClosestName {
 
     private ClosestName() {}
 
-    /// ` available=[…]; did you mean …?` for the end of a message about a name that does not exist.
-    static String suggestion(String wanted, Collection<String> available) {
+    /// Returns the end of an "unknown name" message: the valid names and the closest one, if any.
+    public static String suggestion(String wanted, Collection<String> available) {
+        if (available.isEmpty()) {
+            return "; none are available";
+        }
         var sorted = available.stream().sorted().toList();
-        return " available="
+        return "; choose one of "
                 + sorted
                 + to(wanted, sorted).map("; did you mean %s?"::formatted).orElse("");
     }
 
-    /// The name with the fewest letters to change, when these are not more than a third.
-    static Optional<String> to(String wanted, List<String> available) {
-        var most = Math.max(2, wanted.length() / 3);
+    /// Returns the closest name that starts with `wanted` or differs in about a third of its
+    /// characters at most.
+    public static Optional<String> to(String wanted, Collection<String> available) {
+        int limit = Math.max(wanted.length() < 4 ? 1 : 2, (wanted.length() + 1) / 3);
         return available.stream()
-                .filter(name -> distance(wanted, name) <= most)
+                .filter(name ->
+                        distance(wanted, name) <= limit
+                                || (wanted.length() >= 2 && name.startsWith(wanted)))
                 .min(Comparator.comparingInt(name -> distance(wanted, name)));
     }
 
-    /// Levenshtein's distance: letters put in, left out or replaced, regardless of case.
-    static int distance(String one, String other) {
+    /// Returns the case-insensitive Levenshtein distance.
+    public static int distance(String one, String other) {
         var a = one.toLowerCase(Locale.ROOT);
         var b = other.toLowerCase(Locale.ROOT);
         var above = new int[b.length() + 1];
