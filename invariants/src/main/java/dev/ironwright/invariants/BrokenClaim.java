@@ -4,23 +4,24 @@ import dev.ironwright.protocols.Claim;
 
 import java.util.List;
 
-/// A claim that is false in a state or of a step, with every tuple that shows it.
+/// A claim that is violated in a state or by a step, with the values for which it is false.
 ///
-/// @param tuples the first of them
-/// @param count how many there are
+/// @param property the name of the claim
+/// @param tuples the failing tuples, at most [#LISTED]
+/// @param count the total number of failing tuples
 public record BrokenClaim(String property, List<FailingTuple> tuples, long count) {
 
-    /// So many tuples are listed; the others are counted.
+    /// The maximum number of failing tuples that are listed.
     public static final int LISTED = 100;
 
-    /// A tuple of which the claim is false, and why.
+    /// An instance of the claim's record that evaluates to false, and the reason.
     public record FailingTuple(Claim tuple, Why why) {}
 
     public BrokenClaim {
         tuples = List.copyOf(tuples);
     }
 
-    /// How many are not listed.
+    /// Returns the number of failing tuples that are not listed.
     public long more() {
         return count - tuples.size();
     }

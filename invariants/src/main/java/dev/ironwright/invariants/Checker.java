@@ -13,26 +13,35 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.protocols.model.Instance;
 
-/// Explores a protocol within its bounds and says whether its claims hold. Start here.
+/// The entry point of the model checker: explores the reachable states of a protocol and checks
+/// its claims (invariants, refinements and reachability goals).
+///
+/// ```java
+/// Instance instance = Model.of(Ticket.class).within(new Ticket.Bounds(3));
+/// Report report = Checker.check(instance, Plan.standard(), new Control(), _ -> {});
+/// boolean holds = report.verdict() instanceof Verdict.Holds;
+/// ```
 public final class Checker {
 
     private Checker() {}
 
-    /// Explores every reachable state, unless a limit of the plan or a violation comes first.
+    /// Explores all reachable states, stopping early at a violation or at a limit of the plan.
+    /// Blocks until the search ends.
     ///
-    /// Returns when the exploration has ended. A mistake of the modeller that shows while exploring
-    /// is a verdict; one that shows before it, such as a parameter without a domain, is thrown.
+    /// A model error detected during the search is returned as a verdict. One detected before
+    /// the search, such as a parameter without a domain, is thrown.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when the claims are badly written
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     @CheckReturnValue
     public static Report check(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         return new SymmetryStrategy(instance, plan, control, listener).check();
     }
 
-    /// Explores every state that can follow an execution. What it finds begins with it.
+    /// Explores all states reachable from the end of `execution`. Every reported trace has that
+    /// execution as its prefix.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when the claims are badly written
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     @CheckReturnValue
     public static Report checkAfter(
             Trace execution,
@@ -44,12 +53,12 @@ public final class Checker {
         return Explorer.explore(tables, new Claims(tables), plan, control, listener);
     }
 
-    /// Explores every reachable state on a cluster, as [#check] does on one machine. Nothing is reduced.
+    /// Runs [#check] as a distributed search, without state-space reductions.
     ///
-    /// Levels are written into the folder of the plan's checkpoint, which all processes of the cluster see;
-    /// where there is none, into a temporary one of this machine.
+    /// Search levels are written to the plan's checkpoint directory, which all processes of the
+    /// cluster must share. If the plan has none, a local temporary directory is used.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when the claims are badly written
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     @CheckReturnValue
     public static Report checkOn(
             Cluster cluster,

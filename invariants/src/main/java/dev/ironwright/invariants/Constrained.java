@@ -6,10 +6,10 @@ import dev.ironwright.explorer.tables.Arrival;
 
 import java.util.List;
 
-/// A monitor that keeps a search within the constraints of the model.
+/// A search monitor that prunes the states that violate the model's state constraints.
 public interface Constrained extends DefaultMonitor {
 
-    /// The claims of the model, of which its constraints are some.
+    /// Returns the monitor that evaluates the model's claims, including its constraints.
     Monitor claims();
 
     @Override

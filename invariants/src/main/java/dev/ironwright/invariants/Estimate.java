@@ -24,15 +24,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// An estimate of how many states a protocol has, and what makes them many.
+/// An estimate of the size of a protocol's state space, and of how much each variable
+/// contributes to it.
 ///
-/// @param census what was found
-/// @param complete true when that is all there is
-/// @param forecast how many there are in all, when that can be told and is not known
-/// @param shares what was found in each part
-/// @param contributions by how much each part multiplies the states found, the most first
-/// @param unmentioned the fields, types of packets and bounds that no claim mentions; empty when the
-///     code cannot be read
+/// @param census the state counts of the search
+/// @param complete whether the search visited all reachable states
+/// @param forecast the extrapolated total of an incomplete search, if one can be computed
+/// @param shares the value counts for each part of the state
+/// @param contributions the factor by which each part multiplies the state count, largest first
+/// @param unmentioned the fields, message types and bounds that no claim references; empty if
+///   the bytecode is unavailable
 public record Estimate(
         Census census,
         boolean complete,
@@ -41,13 +42,14 @@ public record Estimate(
         List<Contribution> contributions,
         Optional<List<String>> unmentioned) {
 
-    /// A part of a state.
+    /// The factor by which one field or message type multiplies the number of states.
     ///
-    /// @param part such as `Acceptor.vote` or `Promise packets`
-    /// @param factor how many times fewer the states found would be if it were thought away
+    /// @param part a name such as `Acceptor.vote` or `Promise packets`
+    /// @param factor the number of visited states, divided by the number that remain distinct
+    ///   when this part is ignored
     public record Contribution(String part, double factor) {}
 
-    /// Hands every state that a search finds on to be counted.
+    /// A search monitor that passes every visited state to [StateCountFactors].
     private record Counting(Monitor claims, StateCountFactors factors) implements Constrained {
 
         @Override
@@ -61,9 +63,10 @@ public record Estimate(
         contributions = List.copyOf(contributions);
     }
 
-    /// Explores for as long as the plan allows, whatever the claims say.
+    /// Explores up to the limits of the plan, without checking claims, and returns the
+    /// estimate.
     ///
-    /// @throws MistakeException when there is no initial state
+    /// @throws MistakeException if there is no initial state
     @CheckReturnValue
     public static Estimate of(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
@@ -100,7 +103,7 @@ public record Estimate(
                 .toList();
     }
 
-    /// The states in all, as far as can be told; infinite when no end is in sight.
+    /// Returns the exact or extrapolated number of states, or infinity if there is no forecast.
     public double states() {
         return complete
                 ? census.distinct()

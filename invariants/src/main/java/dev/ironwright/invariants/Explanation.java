@@ -15,12 +15,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds out why a claim is false of a tuple.
+/// Diagnoses a violated claim: finds the false conjuncts, the missing witness, or the operation
+/// that cannot be linearized.
 final class Explanation {
 
     private Explanation() {}
 
-    /// @param candidates for a witness, when the claim has one
+    /// @param candidates the possible witnesses, if the claim is existential
     static Why of(Claim claim, List<?> candidates) {
         return switch (claim) {
             case InParts parts -> new Why.ByParts(verdicts(parts.parts()));
@@ -51,7 +52,7 @@ final class Explanation {
         return part.conclusion().getAsBoolean() ? Why.Answer.TRUE : Why.Answer.FALSE;
     }
 
-    /// A part may rely on those before it, as the right side of "and" does.
+    /// Evaluates a conjunct that may throw because an earlier one, which guards it, is false.
     private static Why.Answer guarded(Part part) {
         try {
             return answer(part);
@@ -105,7 +106,7 @@ final class Explanation {
                 inOrder(linearization.results(explained, events.get(count).client())));
     }
 
-    /// As they print, so that they are told alike in every run.
+    /// Sorts by printed form, so that the output is deterministic.
     private static List<Object> inOrder(Collection<Object> results) {
         return results.stream().sorted(Comparator.comparing(String::valueOf)).toList();
     }

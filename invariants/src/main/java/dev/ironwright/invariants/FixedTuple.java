@@ -9,32 +9,34 @@ import dev.ironwright.protocols.Claim;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One tuple of a claim about behaviours, with what it says of each state.
+/// A temporal claim with its quantified variables bound to particular hosts, packets and
+/// values.
 ///
-/// Answers are remembered by what the tuple sees.
+/// Evaluates the claim's predicates in any state, and caches the results by the parts of the
+/// state that the claim observes.
 public final class FixedTuple {
 
-    /// What a component is about.
+    /// The binding of one quantified variable of the claim.
     sealed interface Part {
 
-        /// The same value in every state.
+        /// A binding to a constant.
         record Value(Object value) implements Part {}
 
-        /// A place, which shows another value in every state.
+        /// A binding to a part of the state, such as a host, whose value varies between states.
         record Shown(ObservedPart place) implements Part {}
 
-        /// A packet that may be in the network or not.
+        /// A binding to one packet, which is in flight in some states and absent in others.
         record InFlight(ObservedPart place, int element) implements Part {}
     }
 
-    /// Asked of the record once for everything that it can see.
+    /// A function that evaluates the claim's predicates and encodes the results as an integer.
     @FunctionalInterface
     public interface Asked {
 
-        /// The answer of one record.
+        /// Evaluates one instance of the claim's record.
         ///
-        /// @param present true when all packets of the tuple are in the network
-        /// @return 0 or more
+        /// @param present whether all packets of the tuple are in flight
+        /// @return a non-negative result
         int answer(Claim claim, boolean present);
     }
 
@@ -60,7 +62,7 @@ public final class FixedTuple {
         }
     }
 
-    /// What it says of a state.
+    /// Returns the result of the [Asked] function in a state.
     public int answer(int[] state) {
         if (!tables.optimizations().enabled()) {
             return evaluate(state);
@@ -108,7 +110,7 @@ public final class FixedTuple {
         }
     }
 
-    /// The record, with what it sees of a state.
+    /// Instantiates the claim's record with the values of a state.
     public Claim at(int[] state) {
         var values = new ArrayList<Object>();
         for (var part : parts) {

@@ -16,7 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The tuples of claims about behaviours.
+/// Enumerates all bindings of the quantified variables of a temporal claim.
 public final class FixedTuples {
 
     private final Tables tables;
@@ -27,11 +27,10 @@ public final class FixedTuples {
         places = new Places(tables);
     }
 
-    /// Every tuple of a claim: of hosts, values, and packets that were ever in the network.
+    /// Returns one tuple for each combination of hosts, values and packets that were ever sent.
+    /// Call this after the search, when all packets are known.
     ///
-    /// To be called when the protocol has been explored, so that all packets are known.
-    ///
-    /// @param asked gives what to ask of each tuple
+    /// @param asked supplies the evaluation function of each tuple
     public List<FixedTuple> of(ClaimType type, Supplier<Asked> asked) {
         synchronized (tables) {
             var evaluator = new ClaimEvaluator(tables, type);

@@ -13,23 +13,23 @@ import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
-/// By how much a bound multiplies the states.
+/// The growth of the state space as one numeric bound of the model increases.
 ///
-/// @param bound its name
-/// @param value what it is
-/// @param to the greatest value with which all states were found, or [#value] when there is none
-/// @param factor by how much they grow to there from one less; empty when that is not known
-/// @param states how many there are in all if they go on growing so, where they were not all found
+/// @param bound the name of the bound
+/// @param value its current value
+/// @param to the largest value that was explored exhaustively, or [#value] if there is none
+/// @param factor the ratio of the state counts at `to` and `to - 1`; empty if unknown
+/// @param states the extrapolated state count at `value`, if that search was incomplete
 public record Growth(
         String bound, long value, long to, OptionalDouble factor, OptionalDouble states) {
 
-    /// How far below its value a bound is looked for with which all states can be found.
+    /// The maximum amount by which a bound is lowered to obtain a complete search.
     private static final int FURTHEST = 6;
 
-    /// Of each bound that is a number above 1, by how much it multiplies the states. Each search with
-    /// a smaller bound takes a fifth of the plan's time, all together twice as long as it.
+    /// Measures the growth for every numeric bound greater than 1. Each search gets a fifth of
+    /// the plan's time limit, and all searches together get about twice that limit.
     ///
-    /// @param whole what was found with the bounds as they are
+    /// @param whole the estimate for the current bounds
     public static List<Growth> all(
             Instance instance,
             Estimate whole,
@@ -59,7 +59,7 @@ public record Growth(
         return growths;
     }
 
-    /// With another value of a bound; empty where the model cannot have it, or has no initial state.
+    /// Estimates with one bound changed; empty if the value is invalid or has no initial state.
     private static Optional<Estimate> estimate(
             Instance instance,
             String bound,
@@ -75,11 +75,11 @@ public record Growth(
         }
     }
 
-    /// Explores with less and less of a bound until all states are found.
+    /// Measures the growth for one bound, lowering it until the searches are exhaustive.
     ///
-    /// @param whole what was found with the bound as it is
-    /// @param with explores with another value; empty where it cannot have it
-    /// @param late true when no more is to be tried
+    /// @param whole the estimate for the current value
+    /// @param with computes the estimate for another value; empty if the value is invalid
+    /// @param late returns true when the time budget is exhausted
     public static Growth of(
             String bound,
             long value,
@@ -111,8 +111,8 @@ public record Growth(
                         : goingOn(complete, value - to, whole.census().distinct()));
     }
 
-    /// The logarithms are followed along the parabola through the last three; to nowhere, when more
-    /// states than that were found already.
+    /// Extrapolates the logarithms of the last three counts quadratically. Returns empty if the
+    /// result is below the number of states already visited.
     private static OptionalDouble goingOn(List<Double> latest, long steps, long found) {
         if (latest.size() < 3) {
             return OptionalDouble.empty();

@@ -23,11 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Claim references: which fields, types of packets and bounds the claims of a model mention, in
-/// their components and their compiled code.
+/// Finds the fields, message types and bounds that a model's claims reference, by scanning
+/// their record components and bytecode.
 ///
-/// Follows every call from a claim into other classes of the model. A field that is not
-/// mentioned may still matter: a claim that compares two whole states reads all of both.
+/// Calls into other classes of the model are followed. An unreferenced field may still affect a
+/// claim: comparing two records reads all of their fields.
 public final class Mentions {
 
     private final Set<String> seen = new HashSet<>();
@@ -44,7 +44,7 @@ public final class Mentions {
 
     private record Member(String owner, String name) {}
 
-    /// What the code of a class mentions, and all that it calls.
+    /// Collects the references of a class and of all model code that it calls.
     public static Mentions by(Class<?> type, Instance instance) {
         var mentions = new Mentions(instance.model().type());
         mentions.addAll(type.getName().replace('.', '/'));
@@ -52,19 +52,20 @@ public final class Mentions {
         return mentions;
     }
 
-    /// True when a value of this type may be made.
+    /// Returns true if the scanned code calls a constructor of this type.
     public boolean make(Class<?> type) {
         return seen.contains(type.getName().replace('.', '/') + ".<init>");
     }
 
-    /// True when a value of this type may be read.
+    /// Returns true if the scanned code references a method or record component of this type.
     public boolean read(Class<?> type) {
         return Arrays.stream(type.getDeclaredMethods())
                 .anyMatch(
                         it -> seen.contains(type.getName().replace('.', '/') + "." + it.getName()));
     }
 
-    /// What no claim mentions, as `Host.field`, `Message packets` or `Bounds.name`; empty when the code cannot be read.
+    /// Returns the names that no claim references, as `Host.field`, `Message packets` or
+    /// `Bounds.name`; empty if the bytecode is unavailable.
     public static Optional<List<String>> unmentioned(Instance instance) {
         var mentions = new Mentions(instance.model().type());
         for (var claim : instance.model().claims()) {
@@ -104,7 +105,7 @@ public final class Mentions {
         }
     }
 
-    /// A claim is about packets that one of its components ranges over.
+    /// Adds the message types that no claim quantifies over.
     private static void messages(Instance instance, Set<String> missing) {
         var ranged =
                 instance.model().claims().stream()

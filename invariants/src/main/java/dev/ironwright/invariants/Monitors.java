@@ -4,14 +4,14 @@ import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 
-/// Monitors that check a protocol's claims while a search looks for something else.
+/// Creates monitors that evaluate a protocol's claims during a custom search.
 public final class Monitors {
 
     private Monitors() {}
 
-    /// Watches every claim of the protocol that these tables are of.
+    /// Returns a monitor for all claims of the model that `tables` was built for.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when the claims are badly written
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     public static Monitor of(Tables tables) {
         return new Claims(tables);
     }

@@ -19,72 +19,79 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Asks the claims of a protocol about single states and steps, given as values.
+/// Evaluates a protocol's claims on individual states and steps, for replay and simulation. Use
+/// [Checker] for an exhaustive search. This class is not thread-safe.
 ///
-/// For replay and simulation; an exhaustive check goes through [Checker]. For one thread at a time.
+/// ```java
+/// var claims = new StateClaims(instance);
+/// Optional<String> violated = claims.violation(trace.last()).map(Violation::property);
+/// ```
 public final class StateClaims {
 
     private final Tables tables;
     private final Values values;
     private final Claims claims;
 
-    /// A claim that is false, and the tuple that shows it.
+    /// The name of a violated claim, and an instance of its record that evaluates to false.
     public record Violation(String property, Claim tuple) {}
 
-    /// @throws dev.ironwright.protocols.model.MistakeException when the claims are badly written
+    /// Creates an evaluator for the claims of an instance.
+    ///
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is malformed
     public StateClaims(Instance instance) {
         tables = new Tables(instance);
         values = new Values(tables);
         claims = new Claims(tables);
     }
 
-    /// The first claim about states, by name, that is false in this one.
+    /// Returns the first invariant, in name order, that the state violates.
     public Optional<Violation> violation(GlobalState state) {
         var ids = values.idsOf(state);
         return asViolation(claims.stateViolation(Arrival.at(ids)), ids, ids);
     }
 
-    /// The same for claims that may take so long together.
+    /// Returns the first violated invariant, with a time limit for evaluating all of them.
     ///
-    /// @throws SlowClaimException when they take longer
+    /// @throws SlowClaimException if the limit is exceeded
     public Optional<Violation> violation(GlobalState state, Duration most) {
         var ids = values.idsOf(state);
         return asViolation(claims.stateViolation(Arrival.at(ids), most), ids, ids);
     }
 
-    /// The first claim, by name, that is false in this initial state.
+    /// Returns the first invariant or refinement that an initial state violates.
     public Optional<Violation> initialViolation(GlobalState state) {
         var ids = values.idsOf(state);
         return asViolation(claims.violation(Arrival.at(ids)), ids, ids);
     }
 
-    /// The first claim about steps, by name, that is false of this one.
+    /// Returns the first step invariant or refinement, in name order, that the step violates.
     public Optional<Violation> stepViolation(GlobalState before, GlobalState after) {
         var from = values.idsOf(before);
         var to = values.idsOf(after);
         return asViolation(claims.stepViolation(Arrival.of(from, to)), from, to);
     }
 
-    /// Every claim that is false at the end of a trace: of its last state, then of the step to it, or of
-    /// where it begins.
+    /// Returns all claims violated by the last state of a trace, then those violated by its
+    /// last step. For a trace without steps, the initial conditions of refinements are checked
+    /// instead.
     public List<Violation> violations(Trace trace) {
         var last = values.idsOf(trace.last());
         if (trace.transitions().isEmpty()) {
             return asViolations(
-                    IntStream.concat(claims.broken(last), claims.begunWrong(last)), last, last);
+                    IntStream.concat(claims.broken(last), claims.initialRefinementViolations(last)), last, last);
         }
         var before = values.idsOf(trace.states().get(trace.length() - 2));
         var broken = claims.broken(Arrival.of(before, last));
         return asViolations(IntStream.concat(claims.broken(last), broken), before, last);
     }
 
-    /// Every claim that is false at the end of a trace, as [#violations], with every tuple and the
-    /// reason.
+    /// Returns the same claims as [#violations], each with its failing tuples and their
+    /// diagnoses.
     public List<BrokenClaim> broken(Trace trace) {
         var last = values.idsOf(trace.last());
         boolean begins = trace.transitions().isEmpty();
         var before = begins ? last : values.idsOf(trace.states().get(trace.length() - 2));
-        var wrong = begins ? claims.begunWrong(last) : claims.broken(Arrival.of(before, last));
+        var wrong = begins ? claims.initialRefinementViolations(last) : claims.broken(Arrival.of(before, last));
         return IntStream.concat(claims.broken(last), wrong)
                 .mapToObj(claim -> explained(claim, claims.failures(claim, before, last)))
                 .toList();
@@ -117,12 +124,12 @@ public final class StateClaims {
                 .toList();
     }
 
-    /// The names of all goals.
+    /// Returns the names of all reachability goals.
     public List<String> goals() {
         return claims.goalNames();
     }
 
-    /// The names of the goals that this state meets.
+    /// Returns the names of the goals that the state satisfies.
     public List<String> goalsMet(GlobalState state) {
         return claims.metBy(values.idsOf(state));
     }
@@ -134,20 +141,20 @@ public final class StateClaims {
         return Optional.of(new Violation(name(claim), claims.failure(claim, before, after)));
     }
 
-    /// The specification's behaviour beside a trace whose last step breaks this refinement; empty for
-    /// a claim that is none.
+    /// Maps a trace whose last step violates the named refinement to the specification's states
+    /// and steps. Returns empty if the claim is not a refinement.
     public Optional<AbstractRun> beside(String property, Trace trace) {
         var model = tables.instance().model();
         int place = model.claims().indexOf(model.claim(property).orElseThrow());
         return claims.beside(place, trace.states().stream().map(values::idsOf).toList());
     }
 
-    /// True when the state satisfies every constraint.
+    /// Returns true if the state satisfies every constraint.
     public boolean admits(GlobalState state) {
         return claims.admits(Arrival.at(values.idsOf(state)));
     }
 
-    /// The constraints that leave this state out, by name.
+    /// Returns the names of the constraints that prune the state.
     public List<String> leavingOut(GlobalState state) {
         var at = Arrival.at(values.idsOf(state));
         return claims.constraints().stream()
@@ -156,7 +163,7 @@ public final class StateClaims {
                 .toList();
     }
 
-    /// True when nothing more needs to happen in this state.
+    /// Returns true if the model declares the state final, so that it is not a deadlock.
     public boolean isFinal(GlobalState state) {
         return claims.isFinal(values.idsOf(state));
     }

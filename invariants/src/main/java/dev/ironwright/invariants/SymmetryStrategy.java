@@ -18,16 +18,14 @@ import dev.ironwright.protocols.model.Mistake;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The reductions of a check, in the order in which they are tried. Each search has fresh tables.
+/// Decides whether a check uses symmetry reduction. With `--symmetry auto`, it runs up to three
+/// independent searches:
 ///
-/// With `--symmetry auto --por auto`:
+/// 1. without symmetry, up to a state limit, so that small counts match those of other tools;
+/// 2. with symmetry, if that limit is reached and the model declares a symmetry;
+/// 3. without symmetry again, if the declared symmetry turns out to be invalid.
 ///
-/// 1. every state for itself, while there are few, so that counts are those of other tools;
-/// 2. when there are many: with symmetry, if the model declares what is interchangeable;
-/// 3. without symmetry, if what is declared turns out to be wrong.
-///
-/// Within 1 and 3 `PartialOrderStrategy` leaves out redundant orders of steps where a trial shows that it
-/// is worth it.
+/// Searches 1 and 3 may use partial-order reduction (see `PartialOrderStrategy`).
 final class SymmetryStrategy {
 
     private final Instance instance;
@@ -46,7 +44,7 @@ final class SymmetryStrategy {
     Report check() {
         var report =
                 switch (plan.symmetry()) {
-                    case OFF -> unreduced("The reduction is switched off.");
+                    case OFF -> unreduced("Symmetry reduction is disabled.");
                     case ON -> reduced();
                     case AUTO -> asNeeded();
                 };
@@ -71,16 +69,16 @@ final class SymmetryStrategy {
     private Report asNeeded() {
         if (!declared() || !canReduce() || plan.maxStates() <= plan.many()) {
             return unreduced(
-                    "This search is too small for it, or of a kind that it does not support.");
+                    "The state limit is too low to need symmetry reduction, or the" + " search options do not support it.");
         }
         var small = search(plan.withSymmetry(Plan.Symmetry.OFF).withMaxStates(plan.many()));
         if (!stoppedAtMany(small)) {
             return small.withSymmetry(
                     new SymmetryUse(
                             false,
-                            "There are fewer than %,d states, too few to need it; --symmetry on"
+                            "Symmetry reduction is skipped for fewer than %,d states."
                                             .formatted(plan.many())
-                                    + " reduces them."));
+                                    + " Use --symmetry on to force it."));
         }
         var reduced = search(plan.withSymmetry(Plan.Symmetry.ON));
         var later =
@@ -90,14 +88,14 @@ final class SymmetryStrategy {
         return further(small, later);
     }
 
-    /// A search that began anew may be cut before it gets as far as the first one did, which then says more.
+    /// Prefers the first report if the restarted search stopped at a smaller depth.
     private static Report further(Report first, Report later) {
         if (later.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
                 && first.verdict() instanceof Verdict.HoldsWithin(var _, int whole, var unreached)
                 && depth < whole) {
             var why =
                     later.symmetry().reduced()
-                            ? "Symmetry reduction was tried, and had not got as far in this time."
+                            ? "The search with symmetry reduction stopped at a smaller" + " depth, so the unreduced search is reported."
                             : later.symmetry().why();
             return first.withVerdict(new Verdict.HoldsWithin(limit, whole, unreached))
                     .withSymmetry(new SymmetryUse(false, why));
@@ -122,7 +120,6 @@ final class SymmetryStrategy {
                 .withSymmetry(new SymmetryUse(false, why));
     }
 
-    /// The search says itself what it made sure of, unless it failed.
     private Report reduced() {
         var report = search(plan.withSymmetry(Plan.Symmetry.ON));
         return asymmetry(report).isEmpty()
@@ -137,7 +134,7 @@ final class SymmetryStrategy {
         return Explorer.explore(tables, new Claims(tables), inTime, control, this::pass);
     }
 
-    /// The end of an attempt is not that of the check.
+    /// Forwards progress, except the end of an individual search.
     private void pass(Progress progress) {
         if (!(progress instanceof Progress.Ended)) {
             listener.on(progress);

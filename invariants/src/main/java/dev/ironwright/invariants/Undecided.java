@@ -8,15 +8,16 @@ import dev.ironwright.protocols.model.Model;
 import java.util.Collection;
 import java.util.List;
 
-/// The claims that a search left undecided although it found nothing against them.
+/// Lists the claims that a search neither confirmed nor refuted.
 public final class Undecided {
 
     private Undecided() {}
 
-    /// The claims about behaviours, which only the graph of all states decides, and the goals, of
-    /// which a part of the states can say no more than that they are met.
+    /// Returns the names of the undecided temporal claims and reachability goals. Temporal
+    /// claims need the complete state graph, and a partial search cannot show that a goal is
+    /// unreachable.
     ///
-    /// @param decided what was found out of some of them, by their names
+    /// @param decided the names of the claims that already have a result
     public static List<String> of(Model model, Collection<String> decided) {
         return model.claims().stream()
                 .filter(claim -> claim.is(Temporal.class) || claim.is(Reachable.class))

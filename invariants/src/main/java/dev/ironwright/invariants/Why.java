@@ -6,47 +6,48 @@ import dev.ironwright.protocols.history.Linearization.Execution;
 import java.util.List;
 import java.util.Optional;
 
-/// The reason why a claim is false of a tuple.
+/// The diagnosis of why a claim is false for particular values.
 public sealed interface Why {
 
-    /// It is one sentence, and that is false.
+    /// The claim is a single predicate that returned false; no further detail is available.
     record Plainly() implements Why {}
 
-    /// It is in parts, of which at least one is false.
+    /// The claim is a conjunction of named parts, at least one of which is false.
     record ByParts(List<PartVerdict> parts) implements Why {}
 
-    /// A part of a claim, and whether it is true.
+    /// The name and result of one conjunct of a claim.
     record PartVerdict(String name, Answer answer) {}
 
-    /// What became of a part.
+    /// The result of evaluating one conjunct of a claim.
     enum Answer {
         TRUE,
         FALSE,
-        /// Its premise is false, so that it says nothing.
+        /// The conjunct is vacuously true, because its premise is false.
         SAYS_NOTHING,
-        /// It cannot be asked where a part before it is false.
+        /// The conjunct could not be evaluated, because it depends on an earlier false one.
         NOT_ASKED
     }
 
-    /// There is a witness, and the record has not chosen it.
+    /// An existential claim has a valid witness, but its `witness` method did not select it.
     ///
-    /// @param chosen what it chose, when it chose something
-    /// @param other a candidate that is one
+    /// @param chosen the selected candidate, if any
+    /// @param other a valid witness
     record WrongWitness(Optional<Object> chosen, Object other) implements Why {}
 
-    /// There is no witness.
+    /// No candidate is a valid witness for an existential claim.
     ///
-    /// @param chosen what it chose, when it chose something
-    /// @param candidates among how many
+    /// @param chosen the selected candidate, if any
+    /// @param candidates the number of candidates
     record NoWitness(Optional<Object> chosen, int candidates) implements Why {}
 
-    /// No order of the operations explains what the clients have seen.
+    /// The history observed by the clients is not linearizable.
     ///
-    /// @param events what they have seen, in one of the orders in which it can have come about
-    /// @param explained how many of the events, from the first, an order explains
-    /// @param order such an order
-    /// @param state of the specification after it
-    /// @param possible what the operation could have returned that returns next, in all such orders
+    /// @param events the invocations and responses, in one order consistent with the history
+    /// @param explained the length of the longest linearizable prefix of `events`
+    /// @param order a linearization of that prefix
+    /// @param state the state of the specification after that linearization
+    /// @param possible the results that any linearization of the prefix allows for the next
+    ///   response
     record NoOrder(
             int clients,
             List<History.Event> events,
@@ -56,7 +57,7 @@ public sealed interface Why {
             List<Object> possible)
             implements Why {
 
-        /// The first return that has no place in any order.
+        /// Returns the first response that cannot be linearized.
         public History.Event.Returned stuck() {
             return (History.Event.Returned) events.get(explained);
         }

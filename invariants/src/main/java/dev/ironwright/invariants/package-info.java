@@ -1,6 +1,8 @@
-/// Claims over the states of a protocol: what their quantifiers range over, and whether they hold.
+/// The API for checking claims: the properties that a model declares, such as invariants.
 ///
-/// Start at [Checker], which explores a protocol and watches its claims.
+/// A claim is a record whose components are universally quantified. A *tuple* is one assignment
+/// of values to them. [Checker] checks claims in all reachable states, and [StateClaims] in a
+/// single state.
 @NullMarked
 package dev.ironwright.invariants;
 

@@ -14,17 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/// The abstraction function of a refinement: maps states to ids of the specification's states.
-///
-/// The abstraction runs once for each combination of what it reads; states that agree in that stand
-/// for the same.
+/// The abstraction function of a refinement: maps protocol states to ids of specification
+/// states. Results are cached by the parts of the state that the function reads.
 final class Abstraction {
 
     private final Tables tables;
     private final StateEquivalence equivalence;
     private final ClaimEvaluator evaluator;
     private final List<ObservedPart> places = new ArrayList<>();
-    private final List<Integer> located;
+    private final List<Integer> stateComponents;
     private final PairMap folds = new PairMap();
     private final PairMap known = new PairMap();
     private final Map<Object, Integer> ids = new HashMap<>();
@@ -35,28 +33,28 @@ final class Abstraction {
         this.tables = tables;
         equivalence = StateEquivalence.of(tables.instance().model());
         evaluator = new ClaimEvaluator(tables, type);
-        located = evaluator.located();
-        for (int component : located) {
+        stateComponents = evaluator.stateComponents();
+        for (int component : stateComponents) {
             var there = all.of(type.components().get(component));
             if (there.size() != 1 || there.getFirst().many()) {
                 throw Mistake.malformed(
                         type.record(),
-                        "an abstraction reads what there is one of: refinement=%s component=%s"
+                        ("refinement %s quantifies over its component %s, but an" + " abstraction needs exactly one value for each state")
                                 .formatted(
                                         type.name(),
                                         type.record().getRecordComponents()[component].getName()),
-                        "Take Hosts<…> or Packets<…>, which are all of them at once.");
+                        "Use Hosts<…> or Packets<…> to receive all hosts or packets" + " as one value.");
             }
             places.add(there.getFirst());
         }
     }
 
-    /// Tells of a state whenever something is read that was not read before.
+    /// Registers a listener that receives the state on each cache miss.
     void onComputed(Consumer<int[]> listener) {
         onComputed = listener;
     }
 
-    /// The id of all that the abstraction reads of a state.
+    /// Returns an id for the abstraction's inputs in a state.
     int view(int[] state) {
         int folded = 0;
         for (var part : places) {
@@ -65,7 +63,7 @@ final class Abstraction {
         return folded;
     }
 
-    /// The id of what a state stands for.
+    /// Returns the id of the abstract state.
     int of(int[] state) {
         int folded = view(state);
         int id = known.get(folded, 0);
@@ -100,7 +98,7 @@ final class Abstraction {
                     evaluator.answer(
                             refinement,
                             "abstraction",
-                            () -> Objects.requireNonNull(refinement.abstraction(), "it is null"));
+                            () -> Objects.requireNonNull(refinement.abstraction(), "abstraction() returned null"));
             Integer id = ids.putIfAbsent(equivalence.wrap(value), values.size());
             if (id == null) {
                 id = values.size();
@@ -114,7 +112,7 @@ final class Abstraction {
         }
     }
 
-    /// The refinement's record, about this state.
+    /// Instantiates the refinement's record with the values of a state.
     Refinement<?> refinement(int[] state) {
         synchronized (tables) {
             var tuple = new ArrayList<List<?>>();
@@ -125,14 +123,14 @@ final class Abstraction {
         }
     }
 
-    /// The state of the specification behind an id.
+    /// Returns the abstract state with this id.
     Object value(int id) {
         synchronized (tables) {
             return values.get(id);
         }
     }
 
-    /// True when what a state stands for may be another after this slot has changed.
+    /// Returns true if the abstract state may depend on this slot.
     boolean reads(int slot) {
         for (var part : places) {
             if (part.reads(slot)) {
@@ -142,8 +140,8 @@ final class Abstraction {
         return false;
     }
 
-    /// How many combinations it was asked about.
-    long asked() {
+    /// Returns the number of distinct inputs evaluated.
+    long evaluations() {
         return known.size();
     }
 }

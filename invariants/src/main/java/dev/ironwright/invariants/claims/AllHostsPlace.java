@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// All hosts of a role, as the candidates for a witness.
+/// The states of all hosts of one role, as observed by a claim that selects a witness among
+/// them.
 record AllHostsPlace(Tables tables, List<Integer> hosts, PairMap folds, List<int[]> views)
         implements ObservedPart {
 
@@ -67,7 +68,7 @@ record AllHostsPlace(Tables tables, List<Integer> hosts, PairMap folds, List<int
         return hosts.stream().map(host -> new Part(host, false)).toList();
     }
 
-    /// Each place is made once, and what it remembers changes.
+    /// Compares by identity, because instances are unique and contain mutable caches.
     @Override
     public boolean equals(Object other) {
         return this == other;

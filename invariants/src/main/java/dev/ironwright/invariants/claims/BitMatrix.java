@@ -2,25 +2,24 @@ package dev.ironwright.invariants.claims;
 
 import java.util.Arrays;
 
-/// Pairs of ids that are known to be right together, a bit for each.
+/// A size-limited bit set of id pairs, used to cache the pairs that passed a check.
 ///
-/// Bits are only ever set, and what they say is true whoever sees it, so threads need not wait for each
-/// other; a bit that is lost is found out again.
+/// Threads share it without locking. Bits are never cleared, and an update lost in a race only
+/// causes the check to be repeated.
 final class BitMatrix {
 
     private final int most;
 
-    /// By the first id, then a bit for each of the second.
+    /// Indexed by the first id, with one bit for each second id.
     private long[][] rows = new long[16][];
 
     private int words = rows.length;
 
-    /// @param most how many words there may be; later pairs are not remembered
+    /// @param most the capacity in 64-bit words; pairs that do not fit are not stored
     BitMatrix(int most) {
         this.most = most;
     }
 
-    /// True when this pair is known to be right.
     boolean has(int row, int bit) {
         int word = bit >>> 6;
         var all = rows;
@@ -28,7 +27,6 @@ final class BitMatrix {
         return words != null && word < words.length && (words[word] >>> bit & 1) != 0;
     }
 
-    /// Says that this pair is right.
     void add(int row, int bit) {
         int word = bit >>> 6;
         var all = rows;

@@ -8,7 +8,8 @@ import dev.ironwright.protocols.HostId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A host, or the shared or ghost variables, before and after a step.
+/// The values of a host's state, the shared variables or the ghost variables before and after a
+/// step, as observed by a step invariant.
 record ChangedPlace(Tables tables, int slot, PairMap pairs, List<int[]> views)
         implements ObservedPart {
 
@@ -66,7 +67,7 @@ record ChangedPlace(Tables tables, int slot, PairMap pairs, List<int[]> views)
         return List.of(new Part(slot, true), new Part(slot, false));
     }
 
-    /// Each place is made once, and what it remembers changes.
+    /// Compares by identity, because instances are unique and contain mutable caches.
     @Override
     public boolean equals(Object other) {
         return this == other;

@@ -7,21 +7,20 @@ import dev.ironwright.explorer.tables.InboxReader;
 
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// What one view of a channel's packets has beyond another, remembered by the two.
+/// Computes and caches the packets that were added between two states of a channel.
 final class ChannelDifferences {
 
     private final PairMap pairs = new PairMap();
     private final CopyOnWriteArrayList<ImmutableIntArray> all = new CopyOnWriteArrayList<>();
 
-    /// The elements of the later view that the earlier one has not.
+    /// Returns the ids of the packets that are in `later` but not in `earlier`.
     ImmutableIntArray between(int earlier, int later, InboxReader reader) {
         int known = pairs.get(earlier, later);
         return known == PairMap.ABSENT ? compute(earlier, later, reader) : all.get(known);
     }
 
     private ImmutableIntArray compute(int earlier, int later, InboxReader reader) {
-        // The reader locks the tables, which may be locked by somebody who waits for this: first
-        // read.
+        // Read before locking this object: the reader locks the tables, which could deadlock.
         var old = reader.messagesOfView(earlier);
         var fresh =
                 ImmutableIntArray.copyOf(

@@ -39,25 +39,26 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Asks a claim about tuples of values: makes the record, and calls it.
+/// Evaluates a claim by instantiating its record for each combination of component values and
+/// calling its predicate.
 public final class ClaimEvaluator {
 
     private final Tables tables;
     private final ClaimType type;
     private final Constructor<? extends Claim> constructor;
-    private final List<Integer> located;
+    private final List<Integer> stateComponents;
     private final List<List<?>> domains;
-    private final AtomicLong asked = new AtomicLong();
+    private final AtomicLong evaluated = new AtomicLong();
     private final AtomicBoolean failed = new AtomicBoolean();
-    private volatile @Nullable Consumer<Asked> onAsked;
+    private volatile @Nullable Consumer<Evaluation> onEvaluation;
     private volatile @Nullable Long deadline;
 
-    /// A tuple with what it may take a witness from, and the answer.
-    record Asked(Claim claim, List<?> candidates, boolean fails) {}
+    /// One evaluation of a claim: the record, its witness candidates and the result.
+    record Evaluation(Claim claim, List<?> candidates, boolean fails) {}
 
     private final Linearizability histories = new Linearizability();
 
-    /// How often each premise of a claim in parts was true.
+    /// The number of evaluations in which each named premise was true.
     private final Map<String, LongAdder> premises =
             Collections.synchronizedMap(new LinkedHashMap<>());
 
@@ -65,13 +66,13 @@ public final class ClaimEvaluator {
         this(tables, type, domains(tables, type));
     }
 
-    /// @param domains what each component ranges over that is about no place of the state
+    /// @param domains the values of each component that does not depend on the state
     ClaimEvaluator(Tables tables, ClaimType type, List<List<?>> domains) {
         this.tables = tables;
         this.type = type;
         this.domains = List.copyOf(domains);
         constructor = Records.constructor(type.record());
-        located =
+        stateComponents =
                 IntStream.range(0, type.components().size())
                         .filter(i -> type.components().get(i) instanceof Component.OfState)
                         .boxed()
@@ -91,70 +92,69 @@ public final class ClaimEvaluator {
         };
     }
 
-    /// The values that a component ranges over which is about no place of the state.
+    /// Returns the values of a component that does not depend on the state.
     public List<?> domain(int component) {
         return domains.get(component);
     }
 
-    /// Tells of every tuple that is asked about.
-    void onAsked(Consumer<Asked> listener) {
-        onAsked = listener;
+    /// Registers a listener for every evaluation.
+    void onEvaluation(Consumer<Evaluation> listener) {
+        onEvaluation = listener;
     }
 
-    boolean isWatched() {
-        return onAsked != null;
+    boolean hasListener() {
+        return onEvaluation != null;
     }
 
-    /// Asks about no tuple any more once [System#nanoTime] is past this; null lifts it.
-    void endBy(@Nullable Long nanoTime) {
+    /// Sets the [System#nanoTime] at which evaluation is aborted, or null for no limit.
+    void setDeadline(@Nullable Long nanoTime) {
         deadline = nanoTime;
     }
 
-    private void watchTime() {
+    private void checkDeadline() {
         var end = deadline;
         if (end != null && System.nanoTime() - end > 0) {
             throw new SlowClaimException(type.name());
         }
     }
 
-    /// The claim that it asks about.
     ClaimType type() {
         return type;
     }
 
-    /// What the components range over that are about no place of the state.
+    /// Returns the values of each component; state-dependent components have an empty list.
     List<List<?>> domains() {
         return domains;
     }
 
-    /// The components that are about a place of the state, by their place in the header.
-    List<Integer> located() {
-        return located;
+    /// Returns the indices of the record components that depend on the state.
+    List<Integer> stateComponents() {
+        return stateComponents;
     }
 
-    /// True when some tuple did not satisfy the claim.
+    /// Returns true if any evaluation so far has failed.
     boolean failed() {
         return failed.get();
     }
 
-    long asked() {
-        return asked.get();
+    long evaluations() {
+        return evaluated.get();
     }
 
-    /// The first tuple that does not satisfy the claim; for a goal, the first that does.
+    /// Returns the first tuple that violates the claim or, for a goal, satisfies it.
     ///
-    /// @param values what each located component ranges over
-    /// @param candidates for a witness, when the claim has one
-    /// @throws SlowClaimException when it is to end before that is known
+    /// @param values the values of each state-dependent component
+    /// @param candidates the possible witnesses, if the claim is existential
+    /// @throws SlowClaimException if the deadline passes
     Optional<Claim> firstFailure(List<List<?>> values, List<?> candidates) {
         for (var tuple : Lists.cartesianProduct(ranges(values))) {
-            watchTime();
+            checkDeadline();
             var claim = claim(tuple);
-            asked.incrementAndGet();
+            evaluated.incrementAndGet();
             boolean fails = fails(claim, candidates);
-            var listener = onAsked;
+            var listener = onEvaluation;
             if (listener != null) {
-                listener.accept(new Asked(claim, candidates, fails));
+                listener.accept(new Evaluation(claim, candidates, fails));
             }
             if (fails) {
                 failed.set(true);
@@ -164,11 +164,11 @@ public final class ClaimEvaluator {
         return Optional.empty();
     }
 
-    /// Every tuple that does not satisfy the claim.
+    /// Reports every tuple that violates the claim.
     void failures(List<List<?>> values, List<?> candidates, Consumer<FalseTuple> into) {
         for (var tuple : Lists.cartesianProduct(ranges(values))) {
             var claim = claim(tuple);
-            asked.incrementAndGet();
+            evaluated.incrementAndGet();
             if (fails(claim, candidates)) {
                 into.accept(new FalseTuple(claim, candidates));
             }
@@ -178,12 +178,12 @@ public final class ClaimEvaluator {
     private List<List<?>> ranges(List<List<?>> values) {
         var ranges = new ArrayList<List<?>>(domains);
         for (int i = 0; i < values.size(); i++) {
-            ranges.set(located.get(i), values.get(i));
+            ranges.set(stateComponents.get(i), values.get(i));
         }
         return ranges;
     }
 
-    /// How often each premise was true, of a claim that says "if this, then that".
+    /// Returns the number of evaluations in which each named premise was true.
     Map<String, Long> premises() {
         synchronized (premises) {
             var counts = new LinkedHashMap<String, Long>();
@@ -192,20 +192,20 @@ public final class ClaimEvaluator {
         }
     }
 
-    /// The record itself, for a claim of which there is one tuple.
+    /// Instantiates a claim that has exactly one tuple.
     ///
-    /// @param values the value of each located component
+    /// @param values the value of each state-dependent component
     Claim only(List<List<?>> values) {
         return claim(Lists.cartesianProduct(ranges(values)).getFirst());
     }
 
-    /// What a method of the claim answers.
+    /// Runs a method of the claim, converting exceptions into model errors.
     public <T> T answer(Claim claim, String method, Supplier<T> code) {
         return tables.ask(
                 type.record(), method, code, thrown -> threw(claim.toString(), method, thrown));
     }
 
-    /// The record with a value for each component.
+    /// Instantiates the claim's record from one value per component.
     public Claim claim(List<?> tuple) {
         return tables.ask(
                 type.record(),
@@ -233,16 +233,16 @@ public final class ClaimEvaluator {
             case Final c -> !c.holds();
             case Reachable c -> c.holds();
             case StepConstraint _ ->
-                    throw new IllegalStateException("a step constraint is asked by steps");
+                    throw new IllegalStateException("a step constraint cannot be evaluated on a state");
             case Temporal _ ->
-                    throw new IllegalStateException("a claim about behaviours is asked by states");
+                    throw new IllegalStateException("a temporal claim requires the liveness checker");
             case Refinement<?> _ ->
-                    throw new IllegalStateException("a refinement is asked by its own table");
+                    throw new IllegalStateException("a refinement must be checked by RefinementTable");
             case Witnessed<?> c -> lacksWitness(c, candidates);
         };
     }
 
-    /// As [Conjunction#holds], and counts the premises that are true.
+    /// Equivalent to [Conjunction#holds], but also counts the true premises.
     private boolean allHold(List<Part> parts) {
         for (var part : parts) {
             boolean applies = part.applies();
@@ -263,7 +263,7 @@ public final class ClaimEvaluator {
             throw new Mistake(
                             Mistake.Kind.CLAIM_THREW,
                             Mistake.Site.of(type.record(), "witness"),
-                            "a witness is not in the state: claim=%s witness=%s"
+                            "claim %s returned the witness %s, which is not in the state"
                                     .formatted(claim, witness.get()),
                             "Return one of the candidates, not a new record.")
                     .asException();
@@ -271,7 +271,7 @@ public final class ClaimEvaluator {
         return witness.isEmpty() || !((Witnessed) claim).accepts(witness.get());
     }
 
-    /// Most are the very ones: nothing of them needs to be compared.
+    /// Tries identity first, which usually succeeds and reads no fields.
     @SuppressWarnings("ReferenceEquality")
     private static boolean isAmong(List<?> candidates, Object witness) {
         return candidates.stream().anyMatch(each -> each == witness)
@@ -292,9 +292,9 @@ public final class ClaimEvaluator {
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
                 site,
-                "a claim threw %s: claim=%s message=%s"
+                "a claim threw %s while evaluating %s: %s"
                         .formatted(thrown.getClass().getSimpleName(), claim, thrown.getMessage()),
                 UsualCause.of(
-                        thrown, "A case that the claim does not expect, such as an empty list."));
+                        thrown, "Check for a case that the claim does not handle, such as an" + " empty list."));
     }
 }

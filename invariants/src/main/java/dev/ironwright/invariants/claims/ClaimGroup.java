@@ -11,43 +11,42 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The tuples of claims that are about one set of places, each place by at least one component.
+/// Incrementally checks all claims that quantify over the same parts of the state, such as one
+/// particular host and one channel.
 ///
-/// They are asked about by what changed: whether all tuples that mention an element of one place are
-/// right follows from that element and the views of the other places, and is remembered by them. So
-/// a packet that is new in one channel is looked up once for each view of another, not once for each
-/// pair of views. Claims about the same places share the answer that all is right. (For a goal, read
-/// "right" as "not meeting the goal".)
+/// After a step, only the tuples (combinations of quantified values) that contain a changed
+/// value are checked. The result is cached by that value and the ids of the other parts, so a
+/// new packet costs one lookup regardless of what else its channel contains. If the hit rate is
+/// low, the cache is keyed by only the fields that the claims read (see [GroupReading]).
 ///
-/// Where views are so many that most are new, it is found out what the claims read of them, and
-/// verdicts are remembered by that alone (see [GroupReading]).
+/// A reachability goal is treated as its negation: it "holds" until it is reached.
 final class ClaimGroup implements StateCheck {
 
     private final Tables tables;
     private final List<ObservedPart> places;
     private final @Nullable ObservedPart candidates;
 
-    /// The places, and then that of the candidates.
+    /// The observed parts, followed by the source of witness candidates, if any.
     private final List<ObservedPart> all;
 
     private final GroupTuples tuples;
     private final boolean[] twice;
 
-    /// True when all tuples are asked about together: there are one or two views, each of one element.
-    private final boolean atOnce;
+    /// Whether one lookup covers all tuples: there are at most two parts, each single-valued.
+    private final boolean singleLookup;
 
-    private final List<PairMap> ofTwo;
+    private final List<PairMap> pairResults;
 
-    /// True when every tuple is about two elements, and about nothing else of the state.
+    /// Whether every tuple has exactly two state-dependent components.
     private boolean inPairs;
 
     private final GroupMemory memory;
     private final @Nullable PassingPairs pairs;
 
-    /// @param places the places that the located components are about
-    /// @param twice those of them that some tuple is about by several components
-    /// @param candidates the place of the candidates for a witness, when the claim has one
-    /// @param source where the places are from
+    /// @param places the parts that the state-dependent components range over
+    /// @param twice the parts that several components of one tuple range over
+    /// @param candidates the source of witness candidates, if the claim is existential
+    /// @param source the registry that created the parts
     ClaimGroup(
             Tables tables,
             List<ObservedPart> places,
@@ -59,61 +58,61 @@ final class ClaimGroup implements StateCheck {
         this.candidates = candidates.orElse(null);
         all = Stream.concat(places.stream(), candidates.stream()).toList();
         tuples = new GroupTuples(places, this.candidates);
-        atOnce =
+        singleLookup =
                 places.isEmpty()
                         || all.size() == places.size()
                                 && places.size() <= 2
                                 && places.stream().noneMatch(ObservedPart::many);
-        inPairs = candidates.isEmpty() && !atOnce;
-        ofTwo = places.stream().map(_ -> new PairMap()).toList();
+        inPairs = candidates.isEmpty() && !singleLookup;
+        pairResults = places.stream().map(_ -> new PairMap()).toList();
         this.twice = new boolean[places.size()];
         twice.forEach(place -> this.twice[places.indexOf(place)] = true);
         memory = new GroupMemory(tables, all, tuples, source);
         pairs = candidates.isEmpty() ? PassingPairs.of(places).orElse(null) : null;
     }
 
-    /// Adds a way of giving each located component of a claim one of the places.
+    /// Adds a claim, with one observed part for each state-dependent component.
     void assign(ClaimEvaluator evaluator, List<ObservedPart> placeOfComponent) {
         inPairs &= placeOfComponent.size() == 2;
         tuples.assign(evaluator, placeOfComponent);
     }
 
-    /// The places on which its verdict depends.
-    List<ObservedPart> looksAt() {
+    /// Returns the parts that the result depends on.
+    List<ObservedPart> observedParts() {
         return all;
     }
 
-    /// What is seen of each of them.
-    List<ClaimView> sights() {
-        return memory.verdicts().sights();
+    /// Returns the cache key function of each part.
+    List<ClaimView> keys() {
+        return memory.verdicts().keys();
     }
 
-    /// True when claims may see a difference that the change of this slot makes; it hangs on nothing
-    /// but what is in the slot.
-    boolean sees(int slot, int[] before, int[] state) {
+    /// Returns true if the change to this slot may affect the claims. The result depends only
+    /// on the slot's old and new values.
+    boolean isAffectedBy(int slot, int[] before, int[] state) {
         return !memory.verdicts().keep(slot, before, state);
     }
 
-    /// True when every tuple is right, as all were before.
-    boolean right(int[] before, int[] state) {
-        return memory.verdicts().areByParts() ? allRight(before, state) : stillRight(before, state);
+    /// Returns true if all tuples hold in `state`, given that they held in `before`.
+    boolean holds(int[] before, int[] state) {
+        return memory.verdicts().keyedByReads() ? allHold(before, state) : stillHolds(before, state);
     }
 
-    /// As [#right], where this was asked about the state before, and so has read what it hangs on.
+    /// Requires that this group has checked `before`, so that its reads there are recorded.
     @Override
-    public boolean stillRight(int[] before, int[] state) {
+    public boolean stillHolds(int[] before, int[] state) {
         if (pairs != null && pairs.has(before, state)) {
-            memory.lookedUp();
+            memory.countLookup();
             return true;
         }
-        boolean right =
-                atOnce
-                        ? allRight(before, state)
-                        : eachNewOneRight(memory.verdicts(), before, state);
-        if (right && pairs != null && (pairs.has(before, before) || hasNoTuple(before))) {
+        boolean holds =
+                singleLookup
+                        ? allHold(before, state)
+                        : newTuplesHold(memory.verdicts(), before, state);
+        if (holds && pairs != null && (pairs.has(before, before) || hasNoTuple(before))) {
             pairs.add(before, state);
         }
-        return right;
+        return holds;
     }
 
     private boolean hasNoTuple(int[] state) {
@@ -121,90 +120,90 @@ final class ClaimGroup implements StateCheck {
                 .anyMatch(place -> place.many() && place.empty(place.view(state, state)));
     }
 
-    /// True when what a step makes of this host decides alone whether every tuple is right.
-    boolean isAboutNothingBut(int host) {
-        return atOnce
+    /// Returns true if the result depends only on this host's state.
+    boolean dependsOnlyOn(int host) {
+        return singleLookup
                 && places.size() == 1
                 && places.getFirst().madeOf().stream().anyMatch(part -> part.slot() == host)
                 && places.getFirst().madeOf().stream().allMatch(part -> part.slot() == host);
     }
 
-    /// True when every tuple is right that mentions something of `state` that `before` has not.
-    private boolean eachNewOneRight(GroupVerdicts known, int[] before, int[] state) {
+    /// Checks the tuples that contain a value that is in `state` but not in `before`.
+    private boolean newTuplesHold(GroupVerdicts known, int[] before, int[] state) {
         int last = places.size();
         if (candidates != null
                 && known.seen(last, before, before) != known.seen(last, before, state)) {
-            return allRight(before, state);
+            return allHold(before, state);
         }
         for (int place = 0; place < places.size(); place++) {
             var at = places.get(place);
             if (at.many()) {
                 var fresh = at.newElements(at.view(before, before), at.view(before, state));
                 for (int i = 0; i < fresh.length(); i++) {
-                    if (!right(place, fresh.get(i), before, state, true)) {
+                    if (!holds(place, fresh.get(i), before, state, true)) {
                         return false;
                     }
                 }
             } else if (known.seen(place, before, before) != known.seen(place, before, state)
-                    && !right(place, 0, before, state, true)) {
+                    && !holds(place, 0, before, state, true)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// True when every tuple is right.
-    boolean allRight(int[] before, int[] state) {
+    /// Checks all tuples, assuming nothing about earlier states.
+    boolean allHold(int[] before, int[] state) {
         if (!tables.optimizations().enabled()) {
             synchronized (tables) {
-                return tuples.right(before, state);
+                return tuples.holds(before, state);
             }
         }
-        boolean right = allRight(before, state, true);
-        if (right && pairs != null) {
+        boolean holds = allHold(before, state, true);
+        if (holds && pairs != null) {
             pairs.add(before, state);
         }
-        return right;
+        return holds;
     }
 
-    /// True when it is known that every tuple is right of a step that changes nothing.
-    boolean knownRight(int[] state) {
-        return allRight(state, state, false);
+    /// Returns true if the cache shows that all tuples hold for a stuttering step.
+    boolean holdsWhenStuttering(int[] state) {
+        return allHold(state, state, false);
     }
 
-    /// @param ask false to take what is not known for wrong
-    private boolean allRight(int[] before, int[] state, boolean ask) {
+    /// @param evaluate whether to evaluate on a cache miss, instead of returning false
+    private boolean allHold(int[] before, int[] state, boolean evaluate) {
         if (pairs != null && pairs.has(before, state)) {
-            memory.lookedUp();
+            memory.countLookup();
             return true;
         }
-        if (atOnce || !places.getFirst().many()) {
-            return right(0, 0, before, state, ask);
+        if (singleLookup || !places.getFirst().many()) {
+            return holds(0, 0, before, state, evaluate);
         }
         var elements = places.getFirst().elements(places.getFirst().view(before, state));
         for (int i = 0; i < elements.length(); i++) {
-            if (!right(0, elements.get(i), before, state, ask)) {
+            if (!holds(0, elements.get(i), before, state, evaluate)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// True when every tuple is right that mentions this element of this place.
+    /// Checks the tuples that contain one element of one part.
     ///
-    /// @param element of a place that has many; another has one
-    private boolean right(int place, int element, int[] before, int[] state, boolean ask) {
+    /// @param element the element's id; ignored if the part is single-valued
+    private boolean holds(int place, int element, int[] before, int[] state, boolean evaluate) {
         var now = memory.verdicts();
-        memory.lookedUp();
+        memory.countLookup();
         int known = now.of(place, key(now, place, element, before, state));
         return known == GroupVerdicts.UNKNOWN
-                ? ask && ask(place, element, before, state)
-                : known == GroupVerdicts.RIGHT;
+                ? evaluate && evaluate(place, element, before, state)
+                : known == GroupVerdicts.HOLDS;
     }
 
-    /// What a verdict is remembered by: all that is seen, folded.
+    /// Combines the element and the ids of the other parts into a cache key.
     private long key(GroupVerdicts now, int place, int element, int[] before, int[] state) {
-        if (atOnce) {
+        if (singleLookup) {
             return now.keyOfAll(before, state);
         }
         int folded = places.get(place).many() ? element : now.seen(place, before, state);
@@ -212,7 +211,7 @@ final class ClaimGroup implements StateCheck {
             if (other != place || twice[place]) {
                 int seen = now.seen(other, before, state);
                 if (places.get(other).many() && places.get(other).empty(seen)) {
-                    return GroupVerdicts.NOTHING_TO_ASK;
+                    return GroupVerdicts.NO_TUPLES;
                 }
                 folded = now.fold(folded, seen);
             }
@@ -221,49 +220,49 @@ final class ClaimGroup implements StateCheck {
                 folded, candidates == null ? 0 : now.seen(places.size(), before, state));
     }
 
-    private boolean ask(int place, int element, int[] before, int[] state) {
+    private boolean evaluate(int place, int element, int[] before, int[] state) {
         synchronized (tables) {
             var now = memory.verdicts();
             int known = now.of(place, key(now, place, element, before, state));
             if (known != GroupVerdicts.UNKNOWN) {
-                return known == GroupVerdicts.RIGHT;
+                return known == GroupVerdicts.HOLDS;
             }
-            boolean right = isRight(place, element, before, state);
-            memory.asked(atOnce ? GroupTuples.ALL : place, element, before, state, right);
+            boolean holds = evaluateTuples(place, element, before, state);
+            memory.recordEvaluation(singleLookup ? GroupTuples.ALL : place, element, before, state, holds);
             var next = memory.verdicts();
-            next.put(place, key(next, place, element, before, state), right);
-            return right;
+            next.put(place, key(next, place, element, before, state), holds);
+            return holds;
         }
     }
 
-    private boolean isRight(int place, int element, int[] before, int[] state) {
-        if (atOnce) {
-            return tuples.right(before, state);
+    private boolean evaluateTuples(int place, int element, int[] before, int[] state) {
+        if (singleLookup) {
+            return tuples.holds(before, state);
         }
         int about = tuples.elementOf(place, element, before, state);
-        return inPairs && !memory.isByParts()
-                ? rightWithEach(place, about, before, state)
-                : tuples.right(place, about, before, state);
+        return inPairs && !memory.tracksReads()
+                ? holdsWithEach(place, about, before, state)
+                : tuples.holds(place, about, before, state);
     }
 
-    /// True when this element of this place is right with every element of the other one.
-    private boolean rightWithEach(int place, int element, int[] before, int[] state) {
+    /// Checks an element paired with each element of the other part.
+    private boolean holdsWithEach(int place, int element, int[] before, int[] state) {
         int other = places.size() - 1 - place;
         var at = places.get(other);
         return at.elements(at.view(before, state)).stream()
-                .allMatch(each -> rightTogether(place, element, other, each));
+                .allMatch(each -> holdsForPair(place, element, other, each));
     }
 
-    private boolean rightTogether(int place, int element, int other, int otherElement) {
-        int known = ofTwo.get(place).get(element, otherElement);
+    private boolean holdsForPair(int place, int element, int other, int otherElement) {
+        int known = pairResults.get(place).get(element, otherElement);
         if (known == PairMap.ABSENT) {
             known = tuples.failTogether(place, element, other, otherElement) ? 1 : 0;
-            ofTwo.get(place).put(element, otherElement, known);
+            pairResults.get(place).put(element, otherElement, known);
         }
         return known == 0;
     }
 
-    /// Every wrong tuple.
+    /// Reports every failing tuple.
     void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
         tuples.failures(before, state, into);
     }

@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Sorts the tuples of claims by the set of places that they are about (see [ClaimGroup]).
+/// Builds one [ClaimGroup] for each combination of hosts, channels and variables that claims
+/// quantify over.
 ///
-/// Places are never lost, and new ones come as hosts begin to talk; so what is made for some of them
-/// stays, and only tuples that are about a new one are looked at again.
+/// The search discovers channels as packets are sent and never removes one, so each update only
+/// adds the groups that involve a new channel.
 final class ClaimGrouping {
 
     private final Tables tables;
@@ -26,7 +27,7 @@ final class ClaimGrouping {
     private final Map<ObservedPart, Integer> numbers = new HashMap<>();
     private final Map<Key, ClaimGroup> groups = new HashMap<>();
 
-    /// A claim, and for each of its located components the places that it had when last asked.
+    /// A claim, with the current and previously grouped state parts of each of its components.
     private static final class Member {
         final ClaimType type;
         final ClaimEvaluator evaluator;
@@ -40,7 +41,7 @@ final class ClaimGrouping {
             this.evaluator = evaluator;
             this.candidates = candidates;
             evaluator
-                    .located()
+                    .stateComponents()
                     .forEach(_ -> {
                         now.add(List.of());
                         before.add(new HashSet<>());
@@ -48,12 +49,12 @@ final class ClaimGrouping {
         }
     }
 
-    /// What the tuples of one group have in common, by the numbers of places.
+    /// Identifies a [ClaimGroup] by the indices of the state parts that it observes.
     ///
-    /// @param candidates -1 when there are none
+    /// @param candidates the index of the source of witness candidates, or -1
     private record Key(ImmutableIntArray places, ImmutableIntArray twice, int candidates) {
 
-        /// Sets of hosts with the same sum are many, and would share a hash that adds.
+        /// An additive hash would collide for the many sets of hosts with equal sums.
         @Override
         public int hashCode() {
             int hash = candidates;
@@ -70,38 +71,37 @@ final class ClaimGrouping {
         this.places = places;
         members =
                 parts.stream()
-                        .map(part -> new Member(part.type(), part.question(), part.candidates()))
+                        .map(part -> new Member(part.type(), part.evaluator(), part.candidates()))
                         .toList();
     }
 
-    /// The groups that there were not when this was last asked. Callers hold the lock of the tables.
-    List<ClaimGroup> more() {
-        var more = new ArrayList<ClaimGroup>();
+    /// Returns the groups added since the last call. Callers must hold the lock on the tables.
+    List<ClaimGroup> newGroups() {
+        var added = new ArrayList<ClaimGroup>();
         for (var member : members) {
-            if (look(member)) {
-                var ways = new LinkedHashMap<ImmutableIntArray, List<List<ObservedPart>>>();
-                assign(member, ways);
-                ways.forEach((set, chosen) -> group(member, set, chosen, more));
+            if (refreshParts(member)) {
+                var assignments = new LinkedHashMap<ImmutableIntArray, List<List<ObservedPart>>>();
+                assign(member, assignments);
+                assignments.forEach((set, chosen) -> group(member, set, chosen, added));
             }
         }
-        return more;
+        return added;
     }
 
-    /// True when there is something new for a claim to be about.
-    private boolean look(Member member) {
-        boolean more = !member.begun;
+    /// Updates the parts that a claim ranges over, and returns true if any is new.
+    private boolean refreshParts(Member member) {
+        boolean added = !member.begun;
         member.begun = true;
         for (int i = 0; i < member.now.size(); i++) {
             member.before.get(i).addAll(member.now.get(i));
-            int component = member.evaluator.located().get(i);
+            int component = member.evaluator.stateComponents().get(i);
             member.now.set(i, places.of(member.type.components().get(component)));
-            more |= member.now.get(i).size() > member.before.get(i).size();
+            added |= member.now.get(i).size() > member.before.get(i).size();
         }
-        return more;
+        return added;
     }
 
-    /// Finds every way of giving each located component a place, one of them new, by the set of
-    /// places.
+    /// Enumerates the assignments of parts to components that use a new part, by set of parts.
     private void assign(Member member, Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
         int components = member.now.size();
         if (components == 0) {
@@ -140,7 +140,7 @@ final class ClaimGrouping {
         }
     }
 
-    /// The numbers of these places, each once, in order.
+    /// Returns the sorted, distinct indices of these parts.
     private ImmutableIntArray numbers(List<ObservedPart> some) {
         return ImmutableIntArray.copyOf(
                 some.stream().mapToInt(this::number).sorted().distinct().toArray());
@@ -153,12 +153,12 @@ final class ClaimGrouping {
     private void group(
             Member member,
             ImmutableIntArray set,
-            List<List<ObservedPart>> ways,
-            List<ClaimGroup> more) {
+            List<List<ObservedPart>> assignments,
+            List<ClaimGroup> added) {
         var twice = new HashSet<ObservedPart>();
-        for (var way : ways) {
+        for (var assignment : assignments) {
             var once = new HashSet<ObservedPart>();
-            way.stream().filter(place -> !once.add(place)).forEach(twice::add);
+            assignment.stream().filter(place -> !once.add(place)).forEach(twice::add);
         }
         var key =
                 new Key(
@@ -167,13 +167,13 @@ final class ClaimGrouping {
                         member.candidates.map(this::number).orElse(-1));
         var group = groups.get(key);
         if (group == null) {
-            var inOrder = ways.getFirst().stream().distinct().toList();
+            var inOrder = assignments.getFirst().stream().distinct().toList();
             group = new ClaimGroup(tables, inOrder, twice, member.candidates, places);
             groups.put(key, group);
-            more.add(group);
+            added.add(group);
         }
-        for (var way : ways) {
-            group.assign(member.evaluator, way);
+        for (var assignment : assignments) {
+            group.assign(member.evaluator, assignment);
         }
     }
 }

@@ -19,33 +19,34 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The verdicts of a claim, or of several together, by the views of the places that they are about.
+/// Checks one claim, or a conjunction of claims, incrementally and with cached results.
 ///
-/// Tuples are grouped by the set of places they are about (see [ClaimGroup]); after a step only the groups
-/// that mention a slot which changed are looked up.
+/// The work is split into [ClaimGroup]s, indexed by the slots of the state vector that they
+/// read. After a step, only the groups that read a changed slot are checked.
 final class ClaimTable {
 
     private final Tables tables;
     private final List<Part> parts;
     private final ClaimGrouping grouping;
-    private final Map<ObservedPart, Touch> touches = new LinkedHashMap<>();
+    private final Map<ObservedPart, Dependents> dependentsOfParts = new LinkedHashMap<>();
     private final Places places;
     private volatile Index index =
-            new Index(-1, new ClaimGroup[0], new Touch[0][], new HostGroups[0]);
+            new Index(-1, new ClaimGroup[0], new Dependents[0][], new HostGroups[0]);
 
-    /// The groups there are while so many kinds of packets were sent.
+    /// An index from state-vector slots to claim groups. It is rebuilt when a channel first
+    /// carries a new message type.
     ///
-    /// @param bySlot where each slot is looked at
-    /// @param byHost the groups that look at each host
+    /// @param bySlot the groups that read each slot
+    /// @param byHost the groups that read each host
     @SuppressWarnings("ArrayRecordComponent")
-    private record Index(int kinds, ClaimGroup[] all, Touch[][] bySlot, HostGroups[] byHost) {}
+    private record Index(int kinds, ClaimGroup[] all, Dependents[][] bySlot, HostGroups[] byHost) {}
 
-    /// A place, and the groups that may change their verdict when its view does.
-    private static final class Touch {
+    /// A part of the state, and the claim groups to check when it changes.
+    private static final class Dependents {
         private final ObservedPart place;
         private volatile ClaimGroup[] groups = new ClaimGroup[0];
 
-        Touch(ObservedPart place) {
+        Dependents(ObservedPart place) {
             this.place = place;
         }
 
@@ -53,26 +54,27 @@ final class ClaimTable {
             groups = together(groups, more);
         }
 
-        /// True when every tuple is right after this slot has changed, and was before.
-        boolean right(int slot, int[] before, int[] state) {
+        /// Checks the groups after a change to this slot, given that they held before it.
+        boolean holds(int slot, int[] before, int[] state) {
             if (place.keeps(slot, before, state)) {
                 return true;
             }
             for (var group : groups) {
-                if (!group.right(before, state)) {
+                if (!group.holds(before, state)) {
                     return false;
                 }
             }
             return true;
         }
 
-        /// The same where the groups were asked about the state before.
-        boolean stillRight(int slot, int[] before, int[] state) {
+        /// Also skips changes to unread fields, which requires that the groups have checked
+        /// `before`.
+        boolean stillHolds(int slot, int[] before, int[] state) {
             if (place.keeps(slot, before, state)) {
                 return true;
             }
             for (var group : groups) {
-                if (group.sees(slot, before, state) && !group.stillRight(before, state)) {
+                if (group.isAffectedBy(slot, before, state) && !group.stillHolds(before, state)) {
                     return false;
                 }
             }
@@ -80,8 +82,8 @@ final class ClaimTable {
         }
     }
 
-    /// A claim.
-    record Part(ClaimType type, ClaimEvaluator question, Optional<ObservedPart> candidates) {}
+    /// A claim with its evaluator and the source of its witness candidates.
+    record Part(ClaimType type, ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {}
 
     ClaimTable(Tables tables, Places places, ClaimType type) {
         this(
@@ -101,40 +103,37 @@ final class ClaimTable {
         grouping = new ClaimGrouping(tables, places, parts);
     }
 
-    /// All these claims as one, which is right when each of them is: it takes fewer questions.
+    /// Returns a table for the conjunction of the claims, which needs fewer lookups.
     static ClaimTable together(Tables tables, Places places, List<ClaimTable> claims) {
         return new ClaimTable(
                 tables, places, claims.stream().flatMap(each -> each.parts.stream()).toList());
     }
 
-    /// The claim; the first of several.
+    /// Returns the first claim of this table.
     ClaimType type() {
         return parts.getFirst().type;
     }
 
-    /// The groups of tuples, so far.
+    /// Returns the groups created so far.
     List<ClaimGroup> groups() {
         return List.of(index().all);
     }
 
-    /// What asks about each claim.
-    Stream<ClaimEvaluator> questions() {
-        return parts.stream().map(Part::question);
+    Stream<ClaimEvaluator> evaluators() {
+        return parts.stream().map(Part::evaluator);
     }
 
-    /// How many tuples were asked about.
+    /// Returns the number of tuples evaluated.
     long tuples() {
-        return parts.stream().mapToLong(part -> part.question.asked()).sum();
+        return parts.stream().mapToLong(part -> part.evaluator.evaluations()).sum();
     }
 
-    /// True when some tuple did not satisfy the claim, whatever it answers now.
+    /// Returns true if any evaluation so far has failed.
     boolean failed() {
-        return parts.stream().anyMatch(part -> part.question.failed());
+        return parts.stream().anyMatch(part -> part.evaluator.failed());
     }
 
-    /// True when every tuple satisfies the claim.
-    ///
-    /// @param state reached from one in which every tuple does
+    /// Returns true if the claim holds in a state, given that it held in the predecessor.
     boolean holds(Arrival state) {
         var before = state.before();
         if (before == null || !tables.optimizations().enabled()) {
@@ -143,8 +142,8 @@ final class ClaimTable {
         var current = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            for (var touch : current.bySlot[slot]) {
-                if (!touch.right(slot, before, state.state())) {
+            for (var dependents : current.bySlot[slot]) {
+                if (!dependents.holds(slot, before, state.state())) {
                     return false;
                 }
             }
@@ -152,83 +151,80 @@ final class ClaimTable {
         return true;
     }
 
-    /// As [#holds], within so much time.
+    /// Checks the claim with a time limit.
     ///
-    /// @throws SlowClaimException when it takes longer
+    /// @throws SlowClaimException if the limit is exceeded
     boolean holds(Arrival state, Duration most) {
         long end = System.nanoTime() + most.toNanos();
-        questions().forEach(each -> each.endBy(end));
+        evaluators().forEach(each -> each.setDeadline(end));
         try {
             return holds(state);
         } finally {
-            questions().forEach(each -> each.endBy(null));
+            evaluators().forEach(each -> each.setDeadline(null));
         }
     }
 
-    /// As [#holds], of a state that was reached from one that this was asked about itself: what claims see
-    /// no difference in is not looked up again.
+    /// A faster [#holds] that skips changes to fields that no claim reads. Requires that this
+    /// table has checked `before`.
     boolean stillHolds(Arrival state, int[] before) {
         var current = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            boolean right =
+            boolean holds =
                     slot < current.byHost.length
-                            ? current.byHost[slot].stillRight(state, before)
-                            : stillRight(current.bySlot[slot], slot, before, state.state());
-            if (!right) {
+                            ? current.byHost[slot].stillHolds(state, before)
+                            : stillHolds(current.bySlot[slot], slot, before, state.state());
+            if (!holds) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean stillRight(Touch[] touches, int slot, int[] before, int[] state) {
-        for (var touch : touches) {
-            if (!touch.stillRight(slot, before, state)) {
+    private static boolean stillHolds(Dependents[] dependentsOfParts, int slot, int[] before, int[] state) {
+        for (var dependents : dependentsOfParts) {
+            if (!dependents.stillHolds(slot, before, state)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// True when every tuple of this step satisfies the claim.
+    /// Checks all tuples of a step, assuming nothing about earlier states.
     boolean allHold(int[] before, int[] state) {
         for (var group : index().all) {
-            if (!group.allRight(before, state)) {
+            if (!group.allHold(before, state)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// True when it is known that every tuple satisfies the claim of a step that changes nothing.
-    boolean knownRight(int[] state) {
+    /// Returns true if the cache shows that the claim holds for a stuttering step.
+    boolean holdsWhenStuttering(int[] state) {
         for (var group : index().all) {
-            if (!group.knownRight(state)) {
+            if (!group.holdsWhenStuttering(state)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// True when some tuple meets the goal.
-    ///
-    /// @param state reached from one in which none does
+    /// Returns true if a state satisfies the goal, given that its predecessor did not.
     boolean met(Arrival state) {
         return !holds(state);
     }
 
-    /// A tuple of this step that does not satisfy the claim: the first by its text, which unlike
-    /// ids does not depend on the order in which values were met.
+    /// Returns the first failing tuple by printed form, which is independent of search order.
     Optional<Claim> failure(int[] before, int[] state) {
         return failures(before, state).stream().map(FalseTuple::claim).findFirst();
     }
 
-    /// Every tuple of this step that does not satisfy the claim, by their text.
+    /// Returns all failing tuples, sorted by printed form.
     List<FalseTuple> failures(int[] before, int[] state) {
         var all = new LinkedHashMap<Claim, FalseTuple>();
         for (var group : index().all) {
-            if (!group.allRight(before, state)) {
+            if (!group.allHold(before, state)) {
                 group.failures(before, state, each -> all.putIfAbsent(each.claim(), each));
             }
         }
@@ -237,10 +233,8 @@ final class ClaimTable {
                 .toList();
     }
 
-    /// Asks about every tuple, as if nothing were remembered.
-    ///
-    /// @return true when every one satisfies the claim
-    boolean askAll(int[] state) {
+    /// Evaluates every tuple, bypassing the cache, and returns true if all hold.
+    boolean holdsUncached(int[] state) {
         var failing = new ArrayList<FalseTuple>();
         for (var group : index().all) {
             group.failures(state, state, failing::add);
@@ -248,14 +242,14 @@ final class ClaimTable {
         return failing.isEmpty();
     }
 
-    /// What a method of one of the claim's tuples answers.
+    /// Runs a method of the claim, converting exceptions into model errors.
     <T> T answer(Claim tuple, String method, Supplier<T> code) {
-        return parts.getFirst().question.answer(tuple, method, code);
+        return parts.getFirst().evaluator.answer(tuple, method, code);
     }
 
-    /// How often each premise was true, of a claim that says "if this, then that".
+    /// Returns the number of evaluations in which each named premise was true.
     Map<String, Long> premises() {
-        return parts.getFirst().question.premises();
+        return parts.getFirst().evaluator.premises();
     }
 
     private Index index() {
@@ -269,18 +263,18 @@ final class ClaimTable {
             if (index.kinds == kinds) {
                 return index;
             }
-            var more = grouping.more();
+            var more = grouping.newGroups();
             var looked = new LinkedHashMap<ObservedPart, List<ClaimGroup>>();
             for (var group : more) {
-                group.looksAt()
+                group.observedParts()
                         .forEach(p -> looked.computeIfAbsent(p, _ -> new ArrayList<>()).add(group));
             }
-            var fresh = new ArrayList<Touch>();
+            var fresh = new ArrayList<Dependents>();
             looked.forEach((place, there) -> {
-                var known = touches.get(place);
+                var known = dependentsOfParts.get(place);
                 if (known == null) {
-                    known = new Touch(place);
-                    touches.put(place, known);
+                    known = new Dependents(place);
+                    dependentsOfParts.put(place, known);
                     fresh.add(known);
                 }
                 known.add(there);
@@ -291,12 +285,12 @@ final class ClaimTable {
         }
     }
 
-    private HostGroups[] byHost(Touch[][] bySlot) {
+    private HostGroups[] byHost(Dependents[][] bySlot) {
         return IntStream.range(0, tables.hosts())
                 .mapToObj(host -> {
                     var groups =
                             Stream.of(bySlot[host])
-                                    .flatMap(touch -> Stream.of(touch.groups))
+                                    .flatMap(dependents -> Stream.of(dependents.groups))
                                     .distinct()
                                     .toArray(ClaimGroup[]::new);
                     return new HostGroups(tables, places, host, groups);
@@ -310,20 +304,20 @@ final class ClaimTable {
                 : ObjectArrays.concat(all, more.toArray(ClaimGroup[]::new), ClaimGroup.class);
     }
 
-    /// Where each slot is looked at: a new one perhaps by all, the others by what is new besides.
-    private Touch[][] bySlot(List<Touch> fresh) {
+    /// Extends the slot index: new slots are matched with all parts, old slots with new parts.
+    private Dependents[][] bySlot(List<Dependents> fresh) {
         int known = index.bySlot.length;
         var bySlot = Arrays.copyOf(index.bySlot, tables.slots());
         for (int slot = 0; slot < bySlot.length; slot++) {
             int changed = slot;
             var more =
-                    (slot < known ? fresh : touches.values())
-                            .stream().filter(touch -> touch.place.reads(changed)).toList();
+                    (slot < known ? fresh : dependentsOfParts.values())
+                            .stream().filter(dependents -> dependents.place.reads(changed)).toList();
             if (slot >= known) {
-                bySlot[slot] = more.toArray(Touch[]::new);
+                bySlot[slot] = more.toArray(Dependents[]::new);
             } else if (!more.isEmpty()) {
                 bySlot[slot] =
-                        ObjectArrays.concat(bySlot[slot], more.toArray(Touch[]::new), Touch.class);
+                        ObjectArrays.concat(bySlot[slot], more.toArray(Dependents[]::new), Dependents.class);
             }
         }
         return bySlot;

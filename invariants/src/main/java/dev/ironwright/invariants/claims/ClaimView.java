@@ -6,16 +6,17 @@ import dev.ironwright.invariants.reading.PartsRead;
 
 import java.util.List;
 
-/// What claims see of a place, as one id: views that look alike to them have the same.
+/// Maps a part of the state to an integer cache key. Claims cannot distinguish two values that
+/// have the same key.
 sealed interface ClaimView {
 
-    /// The id of what is seen here; only of a change `before` is looked at.
+    /// Returns the key. Only step invariants use `before`.
     int of(int[] before, int[] state);
 
-    /// True when the same is surely seen although this slot has changed.
+    /// Returns true if the change to this slot is guaranteed to leave the key unchanged.
     boolean keeps(int slot, int[] before, int[] state);
 
-    /// All of the place.
+    /// A cache key that depends on the entire value.
     record Everything(ObservedPart place) implements ClaimView {
 
         @Override
@@ -29,11 +30,10 @@ sealed interface ClaimView {
         }
     }
 
-    /// Only what claims have read so far of the values that the place is made of.
+    /// A cache key that depends only on the fields that claims have read so far.
     ///
-    /// @param compared true when claims ask whether a step has changed anything here
-    ///
-    /// @param compared true when claims ask whether a step has changed anything here
+    /// @param compared whether claims also compare the values before and after a step for
+    ///   equality
     record OfParts(
             List<ObservedPart.Part> parts,
             List<SeenValues> values,
@@ -50,7 +50,7 @@ sealed interface ClaimView {
             this(List.copyOf(parts), List.copyOf(values), compared, new PairMap(), tables);
         }
 
-        /// True when this is by all that was read.
+        /// Returns true if the key accounts for all of these reads.
         boolean covers(List<PartsRead> read, boolean comparedNow) {
             for (int i = 0; i < read.size(); i++) {
                 if (!values.get(i).read().covers(read.get(i))) {

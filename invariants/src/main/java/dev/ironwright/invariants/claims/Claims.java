@@ -35,18 +35,19 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Watches every claim of a model, each by its table of verdicts.
+/// The search monitor that evaluates a model's invariants, step invariants, refinements,
+/// constraints and reachability goals. Claims are identified by their index in the model.
 public final class Claims implements Monitor {
 
     private static final int MAX_GOALS = Long.SIZE;
 
     private final ClaimTable[] all;
     private final ClaimTable[] constraints;
-    private final List<Integer> constraintPlaces;
+    private final List<Integer> constraintIndices;
     private final int[] invariants;
-    private final ClaimTable statesTogether;
+    private final ClaimTable allInvariants;
     private final int[] stepClaims;
-    private final ClaimTable stepsTogether;
+    private final ClaimTable allStepInvariants;
     private final Tables tables;
     private final StepCache contexts;
     private final Map<Integer, RefinementTable> refinements = new TreeMap<>();
@@ -54,7 +55,7 @@ public final class Claims implements Monitor {
     private final ClaimTable[] goals;
     private final ClaimTable[] finals;
     private final AtomicLong met = new AtomicLong();
-    private List<Runnable> likeness = List.of();
+    private List<Runnable> symmetryCheck = List.of();
 
     /// True while every expanded state satisfies all invariants, which [#nextViolation] relies on.
     private volatile boolean incremental;
@@ -71,27 +72,27 @@ public final class Claims implements Monitor {
                         .map(type -> new ClaimTable(tables, places, type))
                         .toArray(ClaimTable[]::new);
         constraints = tablesOf(Constraint.class);
-        constraintPlaces = placesOf(Constraint.class).boxed().toList();
+        constraintIndices = indicesOf(Constraint.class).boxed().toList();
         goals = tablesOf(Reachable.class);
         finals = tablesOf(Final.class);
         invariants =
-                IntStream.concat(placesOf(Invariant.class), placesOf(Witnessed.class))
+                IntStream.concat(indicesOf(Invariant.class), indicesOf(Witnessed.class))
                         .sorted()
                         .toArray();
-        statesTogether = together(tables, places, invariants);
-        stepsTogether = together(tables, places, placesOf(StepInvariant.class).toArray());
+        allInvariants = together(tables, places, invariants);
+        allStepInvariants = together(tables, places, indicesOf(StepInvariant.class).toArray());
         stepClaims =
-                IntStream.concat(placesOf(StepInvariant.class), placesOf(Refinement.class))
+                IntStream.concat(indicesOf(StepInvariant.class), indicesOf(Refinement.class))
                         .sorted()
                         .toArray();
-        placesOf(Refinement.class)
+        indicesOf(Refinement.class)
                 .forEach(i ->
                         refinements.put(
                                 i, new RefinementTable(tables, places.abstraction(all[i].type()))));
         allRefinements = refinements.values().toArray(RefinementTable[]::new);
-        contexts = new StepCache(tables, places, stepsTogether, allRefinements);
+        contexts = new StepCache(tables, places, allStepInvariants, allRefinements);
         if (goals.length > MAX_GOALS) {
-            throw new IllegalArgumentException("too many goals: goals=%d".formatted(goals.length));
+            throw new IllegalArgumentException(("the model has %d reachability goals, but at most 64 are supported;" + " remove or combine some").formatted(goals.length));
         }
     }
 
@@ -100,32 +101,32 @@ public final class Claims implements Monitor {
                 tables, places, Arrays.stream(claims).mapToObj(i -> all[i]).toList());
     }
 
-    private IntStream placesOf(Class<? extends Claim> kind) {
+    private IntStream indicesOf(Class<? extends Claim> kind) {
         return IntStream.range(0, all.length)
                 .filter(i -> kind.isAssignableFrom(all[i].type().record()));
     }
 
     private ClaimTable[] tablesOf(Class<? extends Claim> kind) {
-        return placesOf(kind).mapToObj(i -> all[i]).toArray(ClaimTable[]::new);
+        return indicesOf(kind).mapToObj(i -> all[i]).toArray(ClaimTable[]::new);
     }
 
     @Override
     public void expect(Symmetry symmetry) {
         var exchanges = symmetry.exchanges();
-        likeness =
+        symmetryCheck =
                 Stream.concat(
                                 Stream.of(all)
-                                        .flatMap(ClaimTable::questions)
+                                        .flatMap(ClaimTable::evaluators)
                                         .<Runnable>map(each -> TupleLikeness.of(each, exchanges)),
                                 refinements.values().stream()
-                                        .<Runnable>map(each -> each.likeness(exchanges)))
+                                        .<Runnable>map(each -> each.symmetryCheck(exchanges)))
                         .toList();
     }
 
     @Override
     public void checkLikeness() {
         synchronized (tables) {
-            likeness.forEach(Runnable::run);
+            symmetryCheck.forEach(Runnable::run);
         }
     }
 
@@ -136,7 +137,7 @@ public final class Claims implements Monitor {
 
     @Override
     public List<Integer> constraints() {
-        return constraintPlaces;
+        return constraintIndices;
     }
 
     @Override
@@ -151,8 +152,8 @@ public final class Claims implements Monitor {
             return !all[claim].holds(state);
         }
         return before == null
-                ? tables.leadIn().isEmpty() && begunWrong(state.state()).anyMatch(i -> i == claim)
-                : !isRight(claim, state, before);
+                ? tables.leadIn().isEmpty() && initialRefinementViolations(state.state()).anyMatch(i -> i == claim)
+                : !holdsForStep(claim, state, before);
     }
 
     @Override
@@ -168,61 +169,62 @@ public final class Claims implements Monitor {
     @Override
     public int violation(Arrival state) {
         int broken = stateViolation(state);
-        boolean begins = state.before() == null && tables.leadIn().isEmpty();
-        return broken == NONE && begins ? wrongBeginning(state.state()) : broken;
+        boolean checkInitial = state.before() == null && tables.leadIn().isEmpty();
+        return broken == NONE && checkInitial ? firstInitialViolation(state.state()) : broken;
     }
 
     @Override
     public int nextViolation(Arrival state) {
         var before = Objects.requireNonNull(state.before());
-        return incremental && statesTogether.stillHolds(state, before) ? NONE : violation(state);
+        return incremental && allInvariants.stillHolds(state, before) ? NONE : violation(state);
     }
 
-    /// The first claim about states that a state breaks, whether it is an initial one or not.
+    /// Returns the first invariant that a state violates, or [#NONE].
     public int stateViolation(Arrival state) {
-        if (statesTogether.holds(state)) {
+        if (allInvariants.holds(state)) {
             return NONE;
         }
         incremental = false;
         return first(invariants, claim -> all[claim].allHold(state.state(), state.state()));
     }
 
-    /// As [#stateViolation] for claims that may take so long together, as long as none is false.
+    /// Checks the invariants with a time limit, which does not apply to identifying a violated
+    /// one.
     ///
-    /// @throws SlowClaimException when they take longer
+    /// @throws SlowClaimException if the limit is exceeded
     public int stateViolation(Arrival state, Duration most) {
-        return statesTogether.holds(state, most) ? NONE : stateViolation(state);
+        return allInvariants.holds(state, most) ? NONE : stateViolation(state);
     }
 
-    /// As [#stateViolation] for a checker that remembers nothing.
+    /// Equivalent to [#stateViolation], but bypasses all caches.
     int stateViolationAskingAll(int[] state) {
         return Arrays.stream(invariants)
-                .filter(claim -> !all[claim].askAll(state))
+                .filter(claim -> !all[claim].holdsUncached(state))
                 .findFirst()
                 .orElse(NONE);
     }
 
-    /// Every claim about states that a state breaks.
+    /// Returns all invariants that a state violates.
     public IntStream broken(int[] state) {
-        return statesTogether.allHold(state, state)
+        return allInvariants.allHold(state, state)
                 ? IntStream.empty()
                 : Arrays.stream(invariants).filter(claim -> !all[claim].allHold(state, state));
     }
 
-    /// Every claim about steps that a step breaks.
+    /// Returns all step invariants and refinements that a step violates.
     public IntStream broken(Arrival step) {
         var before = Objects.requireNonNull(step.before());
-        return Arrays.stream(stepClaims).filter(claim -> !isRight(claim, step, before));
+        return Arrays.stream(stepClaims).filter(claim -> !holdsForStep(claim, step, before));
     }
 
-    /// Every refinement whose specification does not begin with what an initial state stands for.
-    public IntStream begunWrong(int[] initial) {
+    /// Returns the refinements that map an initial state to a non-initial specification state.
+    public IntStream initialRefinementViolations(int[] initial) {
         return refinements.entrySet().stream()
-                .filter(each -> !each.getValue().begins(initial))
+                .filter(each -> !each.getValue().checkInitial(initial))
                 .mapToInt(Map.Entry::getKey);
     }
 
-    /// The names of the goals that a state meets.
+    /// Returns the names of the goals that a state satisfies.
     public List<String> metBy(int[] state) {
         return Stream.of(goals)
                 .filter(goal -> goal.met(Arrival.at(state)))
@@ -230,15 +232,15 @@ public final class Claims implements Monitor {
                 .toList();
     }
 
-    /// The first claim that is not right, of claims that are not all right together.
+    /// Returns the first violated claim, given that the conjunction of the claims is false.
     private int first(int[] claims, IntPredicate right) {
         return Arrays.stream(claims)
                 .filter(claim -> !right.test(claim))
                 .findFirst()
-                .orElseThrow(() -> holdsAgain(changedItsMind(claims)));
+                .orElseThrow(() -> nondeterministicClaim(firstEverFailed(claims)));
     }
 
-    private ClaimType changedItsMind(int[] claims) {
+    private ClaimType firstEverFailed(int[] claims) {
         return Arrays.stream(claims)
                 .mapToObj(claim -> all[claim])
                 .filter(ClaimTable::failed)
@@ -247,8 +249,8 @@ public final class Claims implements Monitor {
                 .type();
     }
 
-    private int wrongBeginning(int[] initial) {
-        return begunWrong(initial).findFirst().orElse(NONE);
+    private int firstInitialViolation(int[] initial) {
+        return initialRefinementViolations(initial).findFirst().orElse(NONE);
     }
 
     @Override
@@ -265,22 +267,22 @@ public final class Claims implements Monitor {
     public int stepViolation(Arrival step) {
         var before = Objects.requireNonNull(step.before());
         boolean right =
-                stepsTogether.allHold(before, step.state())
+                allStepInvariants.allHold(before, step.state())
                         && RefinementTable.allAllow(allRefinements, step);
-        return right ? NONE : first(stepClaims, claim -> isRight(claim, step, before));
+        return right ? NONE : first(stepClaims, claim -> holdsForStep(claim, step, before));
     }
 
     @Override
     public boolean rightAtRest(int context, int[] state) {
         return context == NONE
-                ? tables.optimizations().enabled() && stepsTogether.knownRight(state)
-                : contexts.rightAtRest(context, state);
+                ? tables.optimizations().enabled() && allStepInvariants.holdsWhenStuttering(state)
+                : contexts.holdsWhenStuttering(context, state);
     }
 
     @Override
     public int changeViolation(Arrival step) {
         boolean right =
-                stepsTogether.stillHolds(step, Objects.requireNonNull(step.before()))
+                allStepInvariants.stillHolds(step, Objects.requireNonNull(step.before()))
                         && RefinementTable.allAllow(allRefinements, step);
         return right ? NONE : stepViolation(step);
     }
@@ -292,15 +294,15 @@ public final class Claims implements Monitor {
 
     @Override
     public boolean knownRight(int context, int event) {
-        return contexts.knowsRight(context, event);
+        return contexts.knownToHold(context, event);
     }
 
     @Override
     public void right(int context, int event) {
-        contexts.right(context, event);
+        contexts.recordPass(context, event);
     }
 
-    private boolean isRight(int claim, Arrival step, int[] before) {
+    private boolean holdsForStep(int claim, Arrival step, int[] before) {
         var refinement = refinements.get(claim);
         return refinement == null
                 ? all[claim].allHold(before, step.state())
@@ -364,27 +366,27 @@ public final class Claims implements Monitor {
         }
         return all[claim]
                 .failure(before == null ? after : before, after)
-                .orElseThrow(() -> holdsAgain(all[claim].type()));
+                .orElseThrow(() -> nondeterministicClaim(all[claim].type()));
     }
 
-    /// Every tuple that does not satisfy a claim.
+    /// Returns all tuples that violate a claim.
     public List<FalseTuple> failures(int claim, int[] before, int[] after) {
         return refinements.containsKey(claim)
                 ? List.of(new FalseTuple(failure(claim, before, after), List.of()))
                 : all[claim].failures(before, after);
     }
 
-    /// What a method of one of a claim's tuples answers.
+    /// Runs a method of a claim, converting exceptions into model errors.
     public <T> T answer(int claim, Claim tuple, String method, Supplier<T> code) {
         return all[claim].answer(tuple, method, code);
     }
 
-    private static MistakeException holdsAgain(ClaimType type) {
+    private static MistakeException nondeterministicClaim(ClaimType type) {
         return new Mistake(
                         Mistake.Kind.UNSTABLE,
                         Mistake.Site.of(type.record()),
-                        "a claim answers differently when it is asked again: claim=" + type.name(),
-                        "A clock, randomness, a static variable, or a state that it changes.")
+                        "a claim returned different results for the same values:" + type.name(),
+                        "Make the claim deterministic: do not use clocks, randomness" + " or static variables, and do not modify the state.")
                 .asException();
     }
 
@@ -392,7 +394,7 @@ public final class Claims implements Monitor {
     public long[] tuples() {
         return IntStream.range(0, all.length)
                 .mapToLong(i ->
-                        refinements.containsKey(i) ? refinements.get(i).asked() : all[i].tuples())
+                        refinements.containsKey(i) ? refinements.get(i).evaluations() : all[i].tuples())
                 .toArray();
     }
 

@@ -4,7 +4,7 @@ import dev.ironwright.protocols.Claim;
 
 import java.util.List;
 
-/// A tuple of which a claim is false.
+/// An instance of a claim's record that evaluates to false.
 ///
-/// @param candidates what it could take a witness from, when the claim has one
+/// @param candidates the possible witnesses, if the claim is existential
 public record FalseTuple(Claim claim, List<?> candidates) {}

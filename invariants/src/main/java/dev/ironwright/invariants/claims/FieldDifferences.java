@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// The differences between two values, by field, as deep inside as they can be told.
+/// Compares two values recursively and lists the innermost fields and elements that differ.
 final class FieldDifferences {
 
     private final List<Difference> found = new ArrayList<>();
@@ -77,7 +77,7 @@ final class FieldDifferences {
         }
     }
 
-    /// The elements that only the first has.
+    /// Describes the elements that are only in the first collection.
     private static String only(Collection<?> one, Collection<?> two) {
         var only = one.stream().filter(element -> !two.contains(element)).toList();
         return only.isEmpty() ? "nothing more" : "also " + only;

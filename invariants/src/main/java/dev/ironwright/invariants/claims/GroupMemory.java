@@ -8,44 +8,44 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a [ClaimGroup] remembers its verdicts by: whole views at first, and what its claims read of them when
-/// verdicts become many.
+/// Chooses the cache keys of a [ClaimGroup]: entire values at first, then only the fields that
+/// its claims read, if the hit rate is low.
 ///
-/// States are known to be right by what was asked about them. So when it is found out what is read, all
-/// that was asked before is read again.
+/// Incremental checking relies on earlier results, so the switch replays all earlier
+/// evaluations to record their reads too.
 final class GroupMemory {
 
-    /// So many questions tell whether reading helps.
+    /// The number of evaluations after which read tracking is kept or abandoned.
     private static final int TRIAL = 1 << 11;
 
-    /// Where verdicts are looked up so many times as often as asked for, they are remembered well.
-    private static final int OFTEN = 64;
+    /// The ratio of lookups to evaluations above which the cache counts as effective.
+    private static final int GOOD_HIT_RATIO = 64;
 
-    /// When there are more verdicts, all are forgotten: what is met again is soon known again.
-    private static final int MOST = 1 << 20;
+    /// The number of entries at which the cache is cleared.
+    private static final int MAX_ENTRIES = 1 << 20;
 
-    /// States of more ids are too many to keep until it is known what claims read.
-    private static final int WIDE = 1 << 12;
+    /// The longest state vector that is retained for replay.
+    private static final int MAX_STATE_WIDTH = 1 << 12;
 
     private final Tables tables;
     private final List<ObservedPart> places;
     private final GroupTuples tuples;
     private final Places source;
-    private final List<Asked> asked = new ArrayList<>();
+    private final List<Evaluation> evaluated = new ArrayList<>();
     private @Nullable GroupReading reading;
     private boolean unreadable;
     private final boolean aboutSteps;
     private volatile boolean counting;
-    private int askedNow;
-    private int lookedUpNow;
+    private int evaluations;
+    private int lookups;
     private volatile GroupVerdicts verdicts;
 
-    /// An element of a place, in a step.
+    /// The arguments and result of a claim evaluation, retained for replay with read tracking.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Asked(int place, int element, int[] before, int[] state, boolean right) {}
+    private record Evaluation(int place, int element, int[] before, int[] state, boolean holds) {}
 
-    /// @param places those of the group, and then that of the candidates for a witness
-    /// @param source where the places are from
+    /// @param places the observed parts, followed by the source of witness candidates
+    /// @param source the registry that created the parts
     GroupMemory(Tables tables, List<ObservedPart> places, GroupTuples tuples, Places source) {
         this.tables = tables;
         this.places = places;
@@ -53,7 +53,7 @@ final class GroupMemory {
         this.source = source;
         aboutSteps = places.stream().anyMatch(ChangedPlace.class::isInstance);
         unreadable =
-                tables.width() > WIDE || places.stream().mapToInt(GroupMemory::values).sum() < 2;
+                tables.width() > MAX_STATE_WIDTH || places.stream().mapToInt(GroupMemory::values).sum() < 2;
         verdicts = byViews();
     }
 
@@ -70,86 +70,87 @@ final class GroupMemory {
         return verdicts;
     }
 
-    /// True when verdicts are remembered by what claims read.
-    boolean isByParts() {
+    /// Returns true if the cache is keyed by the fields that claims read.
+    boolean tracksReads() {
         return reading != null;
     }
 
-    /// Told that a verdict was looked up, by anyone at any time: it need not be counted exactly.
-    void lookedUp() {
+    /// Counts a cache lookup. Not synchronized, because an approximate count is sufficient.
+    void countLookup() {
         if (counting) {
-            lookedUpNow++;
+            lookups++;
         }
     }
 
-    private void count() {
-        askedNow = 0;
-        lookedUpNow = 0;
+    private void startCounting() {
+        evaluations = 0;
+        lookups = 0;
         counting = true;
     }
 
-    /// Told that it was asked whether every tuple is right that mentions an element of a place. Callers
-    /// hold the lock of the tables.
-    void asked(int place, int element, int[] before, int[] state, boolean right) {
-        askedNow++;
+    /// Records an evaluation after a cache miss. Callers must hold the lock on the tables.
+    void recordEvaluation(int place, int element, int[] before, int[] state, boolean holds) {
+        evaluations++;
         if (reading != null) {
-            look(reading);
+            reviewTracking(reading);
         } else if (!unreadable) {
             var now = state.clone();
-            asked.add(new Asked(place, element, aboutSteps ? before.clone() : now, now, right));
-            if (asked.size() == source.many() / 2) {
-                count();
-            } else if (asked.size() >= source.many()) {
-                readIfItMayHelp();
+            evaluated.add(new Evaluation(place, element, aboutSteps ? before.clone() : now, now, holds));
+            if (evaluated.size() == source.many() / 2) {
+                startCounting();
+            } else if (evaluated.size() >= source.many()) {
+                startTrackingIfUseful();
             }
         }
-        if (verdicts.size() >= tables.optimizations().threshold(MOST, 32)) {
-            verdicts = new GroupVerdicts(tables, verdicts.sights());
+        if (verdicts.size() >= tables.optimizations().threshold(MAX_ENTRIES, 32)) {
+            verdicts = new GroupVerdicts(tables, verdicts.keys());
         }
     }
 
-    /// Interchangeable hosts are compared by all tuples that are asked about: then all must be.
-    private void readIfItMayHelp() {
+    /// Starts read tracking, unless the cache is effective or symmetry validation needs all
+    /// tuples.
+    private void startTrackingIfUseful() {
         counting = false;
         unreadable =
-                tuples.areWatched()
-                        || lookedUpNow > OFTEN * askedNow
+                tuples.hasListener()
+                        || lookups > GOOD_HIT_RATIO * evaluations
                                 && tables.optimizations() != Optimizations.EAGER;
         if (!unreadable) {
             var reader = new GroupReading(tables, source.readClaims(), places);
-            for (var it : asked) {
-                boolean right = tuples.readAgain(reader, it.place, it.element, it.before, it.state);
-                reader.expect(right == it.right);
+            for (var it : evaluated) {
+                boolean holds = tuples.replayWithTracking(reader, it.place, it.element, it.before, it.state);
+                reader.expect(holds == it.holds);
             }
             reading = reader;
             if (reader.isPossible()) {
-                remember(new GroupVerdicts(tables, reader.sights()));
+                replaceCache(new GroupVerdicts(tables, reader.keys()));
             }
-            count();
-            look(reader);
+            startCounting();
+            reviewTracking(reader);
         }
-        asked.clear();
+        evaluated.clear();
     }
 
-    /// Verdicts that hang on less than was read are forgotten, and reading ends where it does not help.
-    private void look(GroupReading now) {
-        if (counting && askedNow == tables.optimizations().threshold(TRIAL, 64)) {
+    /// Clears the cache if its keys omit a newly read field, and stops tracking if it does not
+    /// help.
+    private void reviewTracking(GroupReading now) {
+        if (counting && evaluations == tables.optimizations().threshold(TRIAL, 64)) {
             counting = false;
-            unreadable = lookedUpNow < OFTEN / 2 * askedNow;
+            unreadable = lookups < GOOD_HIT_RATIO / 2 * evaluations;
         }
         if (unreadable || !now.isPossible()) {
             unreadable = true;
             counting = false;
             reading = null;
-            tuples.stopTelling();
-            remember(byViews());
-        } else if (!now.isSeen(verdicts.sights())) {
-            remember(new GroupVerdicts(tables, now.sights()));
+            tuples.stopTracking();
+            replaceCache(byViews());
+        } else if (!now.isCoveredBy(verdicts.keys())) {
+            replaceCache(new GroupVerdicts(tables, now.keys()));
         }
     }
 
-    private void remember(GroupVerdicts next) {
+    private void replaceCache(GroupVerdicts next) {
         verdicts = next;
-        source.seeOtherwise();
+        source.keysChanged();
     }
 }

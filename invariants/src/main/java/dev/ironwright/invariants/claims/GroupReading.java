@@ -13,56 +13,56 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Finds out what the claims of a group read of its places.
+/// Records which fields the claims of a [ClaimGroup] read, by repeating each evaluation on
+/// instrumented copies of the model's classes.
 ///
-/// Every tuple that the group asks about is asked about again, of copies that tell. A claim is a
-/// function of its tuple, so where it would read the same it says the same. Callers hold the lock of
-/// the tables.
+/// Claims are pure, so values that agree in those fields give the same result. Callers must
+/// hold the lock on the tables.
 final class GroupReading {
 
     private final Tables tables;
     private final ReadClaims claims;
     private final Readings readings;
-    private final List<Seen> places = new ArrayList<>();
+    private final List<PartReads> places = new ArrayList<>();
     private boolean possible = true;
 
-    /// What was read of a place so far.
-    private static final class Seen {
+    /// The fields read so far from one part of the state.
+    private static final class PartReads {
         final ObservedPart part;
 
-        /// What the first of its values is known by to the readings.
+        /// The index under which [Readings] tracks the first value of this part.
         final int first;
 
         final List<PartsRead> read = new ArrayList<>();
         boolean compared;
 
-        Seen(ObservedPart part, int first, Readings readings) {
+        PartReads(ObservedPart part, int first, Readings readings) {
             this.part = part;
             this.first = first;
             part.madeOf().forEach(_ -> read.add(readings.nothing()));
         }
     }
 
-    /// @param places those of the group, and then that of the candidates for a witness
+    /// @param places the observed parts, followed by the source of witness candidates
     GroupReading(Tables tables, ReadClaims claims, List<ObservedPart> places) {
         this.tables = tables;
         this.claims = claims;
         readings = claims.readings();
         int first = 0;
         for (var part : places) {
-            this.places.add(new Seen(part, first, readings));
+            this.places.add(new PartReads(part, first, readings));
             first += part.madeOf().size();
         }
     }
 
-    /// False when some claim cannot be asked so.
+    /// Returns false if read tracking has failed for any claim.
     boolean isPossible() {
         return possible;
     }
 
-    /// True when some tuple of these values is wrong, as far as the claim's copy can tell.
+    /// Returns true if the instrumented claim fails for some tuple of these values.
     ///
-    /// @param placeOf the place that each located component is about
+    /// @param placeOf the index of the part that each state-dependent component ranges over
     boolean fails(
             ClaimEvaluator evaluator,
             ImmutableIntArray placeOf,
@@ -79,7 +79,7 @@ final class GroupReading {
             }
             var chosen = candidates.isEmpty() ? candidates : watched(candidates, places.getLast());
             boolean fails = claims.copyOf(evaluator).firstFailure(copies, chosen).isPresent();
-            places.forEach(this::note);
+            places.forEach(this::collectReads);
             expect(readings.isComplete());
             return fails;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
@@ -88,24 +88,24 @@ final class GroupReading {
         }
     }
 
-    /// Gives up unless the copy says what the claim does.
+    /// Abandons read tracking if the condition is false.
     void expect(boolean same) {
         possible &= same;
     }
 
-    private List<?> watched(List<?> values, Seen seen) {
+    private List<?> watched(List<?> values, PartReads seen) {
         if (seen.read.isEmpty()) {
             return readings.copies(values);
         }
         var next = new Numbers(seen.first);
         var copies = values.stream().<Object>map(value -> watched(value, next)).toList();
         if (next.now != seen.first + seen.read.size()) {
-            throw new IllegalStateException("a place has other parts: " + seen.part);
+            throw new IllegalStateException("the number of tracked values does not match the slots of " + seen.part);
         }
         return copies;
     }
 
-    /// Counts the values that a place is made of, in the order of [ObservedPart#madeOf].
+    /// A counter that numbers tracked values in the order of [ObservedPart#madeOf].
     private static final class Numbers {
         int now;
 
@@ -134,18 +134,18 @@ final class GroupReading {
         return new At<>(at.id(), readings.watch(next.now++, at.state()));
     }
 
-    private void note(Seen seen) {
+    private void collectReads(PartReads seen) {
         for (int i = 0; i < seen.read.size(); i++) {
             seen.read.set(i, readings.readOf(seen.first + i, seen.read.get(i)));
             seen.compared |= readings.wasCompared(seen.first);
         }
     }
 
-    /// True when this is still all that the claims see.
-    boolean isSeen(List<ClaimView> sights) {
-        for (int i = 0; i < sights.size(); i++) {
+    /// Returns true if these cache keys account for all reads so far.
+    boolean isCoveredBy(List<ClaimView> keys) {
+        for (int i = 0; i < keys.size(); i++) {
             var seen = places.get(i);
-            if (sights.get(i) instanceof ClaimView.OfParts parts
+            if (keys.get(i) instanceof ClaimView.OfParts parts
                     && !parts.covers(seen.read, seen.compared)) {
                 return false;
             }
@@ -153,12 +153,12 @@ final class GroupReading {
         return true;
     }
 
-    /// What the claims see, by all that they have read.
-    List<ClaimView> sights() {
-        return places.stream().map(this::sight).toList();
+    /// Returns cache key functions that account for all reads so far.
+    List<ClaimView> keys() {
+        return places.stream().map(this::keyOf).toList();
     }
 
-    private ClaimView sight(Seen seen) {
+    private ClaimView keyOf(PartReads seen) {
         if (seen.read.isEmpty()) {
             return new ClaimView.Everything(seen.part);
         }

@@ -12,68 +12,68 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Asks about the tuples of a [ClaimGroup]. Callers hold the lock of the tables.
+/// Evaluates the claims of a [ClaimGroup] for each combination of quantified values, without
+/// caching. Callers must hold the lock on the tables.
 final class GroupTuples {
 
-    /// In place of a place: everything is asked about at once.
+    /// The part index that selects all tuples.
     static final int ALL = -1;
 
     private final List<ObservedPart> places;
     private final @Nullable ObservedPart candidates;
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> assignments = new LinkedHashMap<>();
     private @Nullable GroupReading reading;
-    private boolean again;
+    private boolean replaying;
 
     GroupTuples(List<ObservedPart> places, @Nullable ObservedPart candidates) {
         this.places = places;
         this.candidates = candidates;
     }
 
-    /// Adds a way of giving each located component of a claim one of the places.
+    /// Adds a claim, with one observed part for each state-dependent component.
     void assign(ClaimEvaluator evaluator, List<ObservedPart> placeOfComponent) {
         assignments
                 .computeIfAbsent(evaluator, _ -> new LinkedHashSet<>())
                 .add(ImmutableIntArray.copyOf(placeOfComponent.stream().mapToInt(places::indexOf)));
     }
 
-    /// True when somebody is told of all tuples that are asked about.
-    boolean areWatched() {
-        return assignments.keySet().stream().anyMatch(ClaimEvaluator::isWatched);
+    /// Returns true if a listener must receive every evaluated tuple.
+    boolean hasListener() {
+        return assignments.keySet().stream().anyMatch(ClaimEvaluator::hasListener);
     }
 
-    /// Tells nobody any more.
-    void stopTelling() {
+    void stopTracking() {
         reading = null;
     }
 
-    /// Reads once more what was asked about before anybody was told, and tells from now on.
+    /// Enables read tracking and replays an earlier evaluation with it.
     ///
-    /// @param place [#ALL] when it was asked about all tuples
+    /// @param place the index of the part, or [#ALL]
     /// @return true if the instrumented claims hold for these tuples
-    boolean readAgain(GroupReading reader, int place, int element, int[] before, int[] state) {
+    boolean replayWithTracking(GroupReading reader, int place, int element, int[] before, int[] state) {
         reading = reader;
-        again = true;
-        boolean right =
+        replaying = true;
+        boolean holds =
                 place == ALL
-                        ? right(before, state)
-                        : right(place, elementOf(place, element, before, state), before, state);
-        again = false;
-        return right;
+                        ? holds(before, state)
+                        : holds(place, elementOf(place, element, before, state), before, state);
+        replaying = false;
+        return holds;
     }
 
-    /// The id of the element, of a place that has but one in this state.
+    /// Returns `element`, or the id of the only element if the part is single-valued.
     int elementOf(int place, int element, int[] before, int[] state) {
         var at = places.get(place);
         return at.many() ? element : at.view(before, state);
     }
 
-    /// True when every tuple is right.
-    boolean right(int[] before, int[] state) {
+    /// Returns true if all tuples hold.
+    boolean holds(int[] before, int[] state) {
         var values = values(before, state);
         var chosen = candidates(before, state);
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
-                if (fails(each.getKey(), assignment, located(assignment, values), chosen)) {
+                if (fails(each.getKey(), assignment, stateComponents(assignment, values), chosen)) {
                     return false;
                 }
             }
@@ -81,25 +81,25 @@ final class GroupTuples {
         return true;
     }
 
-    /// Every wrong tuple.
+    /// Reports every failing tuple.
     void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
         var values = values(before, state);
         var chosen = candidates(before, state);
-        assignments.forEach((evaluator, ways) ->
-                ways.forEach(way -> evaluator.failures(located(way, values), chosen, into)));
+        assignments.forEach((evaluator, all) ->
+                all.forEach(assignment -> evaluator.failures(stateComponents(assignment, values), chosen, into)));
     }
 
-    /// True when every tuple is right that mentions this element of this place.
-    boolean right(int place, int element, int[] before, int[] state) {
+    /// Returns true if all tuples that contain this element of this part hold.
+    boolean holds(int place, int element, int[] before, int[] state) {
         var values = values(before, state);
         var chosen = candidates(before, state);
         var only = List.of(places.get(place).value(element));
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
-                var located = located(assignment, values);
+                var stateComponents = stateComponents(assignment, values);
                 for (int component = 0; component < assignment.length(); component++) {
                     if (assignment.get(component) == place) {
-                        var narrowed = new ArrayList<>(located);
+                        var narrowed = new ArrayList<>(stateComponents);
                         narrowed.set(component, only);
                         if (fails(each.getKey(), assignment, narrowed, chosen)) {
                             return false;
@@ -114,21 +114,21 @@ final class GroupTuples {
     private boolean fails(
             ClaimEvaluator evaluator,
             ImmutableIntArray assignment,
-            List<List<?>> located,
+            List<List<?>> stateComponents,
             List<?> chosen) {
-        boolean fails = !again && evaluator.firstFailure(located, chosen).isPresent();
+        boolean fails = !replaying && evaluator.firstFailure(stateComponents, chosen).isPresent();
         if (reading == null) {
             return fails;
         }
-        boolean readsSo = reading.fails(evaluator, assignment, located, chosen);
-        if (again) {
-            return readsSo;
+        boolean copyFails = reading.fails(evaluator, assignment, stateComponents, chosen);
+        if (replaying) {
+            return copyFails;
         }
-        reading.expect(fails == readsSo);
+        reading.expect(fails == copyFails);
         return fails;
     }
 
-    /// True when some tuple of these two elements is wrong, where all are about two.
+    /// Returns true if a claim with two state-dependent components fails for this pair.
     boolean failTogether(int place, int element, int other, int otherElement) {
         List<?> one = List.of(places.get(place).value(element));
         List<?> two = List.of(places.get(other).value(otherElement));
@@ -158,7 +158,7 @@ final class GroupTuples {
         return candidates == null ? List.of() : candidates.values(candidates.view(before, state));
     }
 
-    private static List<List<?>> located(ImmutableIntArray assignment, List<List<?>> values) {
+    private static List<List<?>> stateComponents(ImmutableIntArray assignment, List<List<?>> values) {
         return assignment.stream().<List<?>>mapToObj(values::get).toList();
     }
 }

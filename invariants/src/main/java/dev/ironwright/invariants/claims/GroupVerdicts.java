@@ -6,59 +6,58 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a [ClaimGroup] has found out, by what its claims see of each place.
-///
-/// Read without a lock; callers that put something hold the lock of the tables.
+/// The cache of evaluation results for a [ClaimGroup]. Reads are lock-free; writers must hold
+/// the lock on the tables.
 final class GroupVerdicts {
 
-    static final int RIGHT = 0;
-    static final int WRONG = 1;
+    static final int HOLDS = 0;
+    static final int VIOLATED = 1;
     static final int UNKNOWN = PairMap.ABSENT;
 
-    /// The key where one place is empty, so that there are no tuples.
-    static final long NOTHING_TO_ASK = -1;
+    /// The key used when a part has no elements, so that the claims hold vacuously.
+    static final long NO_TUPLES = -1;
 
     private final Tables tables;
-    private final List<ClaimView> sights;
-    private final boolean byParts;
+    private final List<ClaimView> keys;
+    private final boolean keyedByReads;
     private final PairMap folds = new PairMap();
     private final List<PairMap> known;
     private int size;
 
-    /// @param sights by place, that of the candidates for a witness last
-    GroupVerdicts(Tables tables, List<ClaimView> sights) {
+    /// @param keys the key function of each part, with that of the witness candidates last
+    GroupVerdicts(Tables tables, List<ClaimView> keys) {
         this.tables = tables;
-        this.sights = List.copyOf(sights);
-        byParts = sights.stream().anyMatch(ClaimView.OfParts.class::isInstance);
-        known = Stream.generate(PairMap::new).limit(Math.max(1, sights.size())).toList();
+        this.keys = List.copyOf(keys);
+        keyedByReads = keys.stream().anyMatch(ClaimView.OfParts.class::isInstance);
+        known = Stream.generate(PairMap::new).limit(Math.max(1, keys.size())).toList();
     }
 
-    /// True when they are remembered by what claims have read.
-    boolean areByParts() {
-        return byParts;
+    /// Returns true if the keys depend only on the fields that claims read.
+    boolean keyedByReads() {
+        return keyedByReads;
     }
 
-    /// What claims see, by place.
-    List<ClaimView> sights() {
-        return sights;
+    /// Returns the key function of each part.
+    List<ClaimView> keys() {
+        return keys;
     }
 
-    /// The id of what is seen of a place.
+    /// Returns the key of one part.
     int seen(int place, int[] before, int[] state) {
-        return sights.get(place).of(before, state);
+        return keys.get(place).of(before, state);
     }
 
-    /// True when nothing else is seen of any place after this slot has changed.
+    /// Returns true if the change to this slot leaves the keys of all parts unchanged.
     boolean keep(int slot, int[] before, int[] state) {
-        for (var sight : sights) {
-            if (!sight.keeps(slot, before, state)) {
+        for (var key : keys) {
+            if (!key.keeps(slot, before, state)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// One id for all that was folded and what is seen besides.
+    /// Interns a pair of ids as a single id.
     int fold(int folded, int seen) {
         int known = folds.get(folded, seen);
         if (known != PairMap.ABSENT) {
@@ -74,32 +73,29 @@ final class GroupVerdicts {
         }
     }
 
-    /// What a verdict is remembered by.
     static long key(int folded, int last) {
         return (long) folded << Integer.SIZE | last;
     }
 
-    /// The same for a verdict about all that is seen, where there are no more than two places.
+    /// Returns the key for all tuples of a group that has at most two parts.
     long keyOfAll(int[] before, int[] state) {
         return key(
-                sights.isEmpty() ? 0 : seen(0, before, state),
-                sights.size() < 2 ? 0 : seen(1, before, state));
+                keys.isEmpty() ? 0 : seen(0, before, state),
+                keys.size() < 2 ? 0 : seen(1, before, state));
     }
 
-    /// Whether every tuple is right that mentions something of a place together with what else is
-    /// seen; [#UNKNOWN] when that was not asked.
+    /// Returns the cached result, or [#UNKNOWN] on a miss.
     int of(int place, long key) {
-        return key == NOTHING_TO_ASK
-                ? RIGHT
+        return key == NO_TUPLES
+                ? HOLDS
                 : known.get(place).get((int) (key >>> Integer.SIZE), (int) key);
     }
 
-    void put(int place, long key, boolean right) {
-        known.get(place).put((int) (key >>> Integer.SIZE), (int) key, right ? RIGHT : WRONG);
+    void put(int place, long key, boolean holds) {
+        known.get(place).put((int) (key >>> Integer.SIZE), (int) key, holds ? HOLDS : VIOLATED);
         size++;
     }
 
-    /// How many verdicts there are.
     int size() {
         return size;
     }

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The groups of claims that look at one host, and which of them are to be asked after an event: after most
-/// steps few see a difference.
+/// Checks the claims that read one host's state. Most transitions affect few of them, so the
+/// affected [ClaimGroup]s are cached for each transition.
 final class HostGroups {
 
     private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
 
-    /// So few are asked whether they do each time.
+    /// Up to this many groups are always checked, without filtering.
     private static final int FEW = 4;
 
     private final Tables tables;
@@ -29,39 +29,39 @@ final class HostGroups {
     private final int few;
     private final ClaimGroup[] all;
 
-    /// What is asked where a group sees a difference: often all that are about the same two slots. Found
-    /// when first needed: new channels replace these groups, often before that.
-    private final Map<ClaimGroup, StateCheck> questions = new HashMap<>();
+    /// The check to run for each group; groups that read the same two slots share one. Built
+    /// lazily, because a new channel often replaces this object before it is needed.
+    private final Map<ClaimGroup, StateCheck> checks = new HashMap<>();
 
-    private volatile ChannelDifferences known;
+    private volatile ChecksByEvent known;
 
-    /// Who is asked after an event, while claims see the same parts of places.
-    private static final class ChannelDifferences {
-        final int sights;
+    /// The checks to run after each transition. Valid until claims read additional fields.
+    private static final class ChecksByEvent {
+        final int keyVersion;
         final Map<List<StateCheck>, Integer> ids = new HashMap<>();
-        volatile StateCheck[][] questions = new StateCheck[4][];
+        volatile StateCheck[][] checks = new StateCheck[4][];
 
-        /// The place in `questions` by event, plus 1.
+        /// For each event, its index in `checks` plus 1, or 0 if unknown.
         volatile int[] byEvent = new int[64];
 
-        ChannelDifferences(int sights) {
-            this.sights = sights;
+        ChecksByEvent(int keyVersion) {
+            this.keyVersion = keyVersion;
         }
 
         StateCheck @Nullable [] of(int event) {
             var now = byEvent;
             int id = event < now.length ? (int) IDS.getAcquire(now, event) : 0;
-            return id == 0 ? null : questions[id - 1];
+            return id == 0 ? null : checks[id - 1];
         }
 
-        /// Callers hold the lock of the tables.
-        void put(int event, List<StateCheck> asked) {
-            int id = ids.computeIfAbsent(asked, _ -> ids.size());
-            if (id == questions.length) {
-                questions = Arrays.copyOf(questions, 2 * id);
+        /// Callers must hold the lock on the tables.
+        void put(int event, List<StateCheck> selected) {
+            int id = ids.computeIfAbsent(selected, _ -> ids.size());
+            if (id == checks.length) {
+                checks = Arrays.copyOf(checks, 2 * id);
             }
-            if (questions[id] == null) {
-                questions[id] = asked.toArray(StateCheck[]::new);
+            if (checks[id] == null) {
+                checks[id] = selected.toArray(StateCheck[]::new);
             }
             if (event >= byEvent.length) {
                 byEvent = Arrays.copyOf(byEvent, Math.max(2 * byEvent.length, event + 1));
@@ -76,10 +76,10 @@ final class HostGroups {
         this.host = host;
         few = tables.optimizations().threshold(FEW, 0);
         this.all = all;
-        known = new ChannelDifferences(places.sights());
+        known = new ChecksByEvent(places.keyVersion());
     }
 
-    private void findQuestions() {
+    private void buildChecks() {
         Stream.of(all)
                 .collect(Collectors.groupingBy(group -> SlotPairCheck.otherSlot(group, host)))
                 .forEach((other, groups) -> {
@@ -87,57 +87,57 @@ final class HostGroups {
                             other.isPresent() && groups.size() > 1
                                     ? new SlotPairCheck(host, other.getAsInt(), groups)
                                     : null;
-                    groups.forEach(group -> questions.put(group, pair == null ? group : pair));
+                    groups.forEach(group -> checks.put(group, pair == null ? group : pair));
                 });
     }
 
-    /// True when every tuple is right after the host has changed, as all were before.
+    /// Returns true if the claims still hold after the host has changed.
     ///
-    /// @param before a state that the groups were asked about
-    boolean stillRight(Arrival step, int[] before) {
+    /// @param before a state that these groups have checked
+    boolean stillHolds(Arrival step, int[] before) {
         if (all.length <= few || step.event() == Arrival.NO_EVENT) {
-            return stillRight(all, step, before);
+            return stillHolds(all, step, before);
         }
         var now = known;
-        var seeing = now.sights == places.sights() ? now.of(step.event()) : null;
-        return seeing == null ? look(step, before) : stillRight(seeing, step, before);
+        var affected = now.keyVersion == places.keyVersion() ? now.of(step.event()) : null;
+        return affected == null ? checkAndCache(step, before) : stillHolds(affected, step, before);
     }
 
-    private static boolean stillRight(StateCheck[] questions, Arrival step, int[] before) {
-        for (var question : questions) {
-            if (!question.stillRight(before, step.state())) {
+    private static boolean stillHolds(StateCheck[] checks, Arrival step, int[] before) {
+        for (var check : checks) {
+            if (!check.stillHolds(before, step.state())) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Asks those that see a difference. Of them, those need not be asked after this event again that see
-    /// nothing else.
-    private boolean look(Arrival step, int[] before) {
+    /// Checks the affected groups and caches them for this event, omitting those that depend
+    /// only on this host, whose result cannot change.
+    private boolean checkAndCache(Arrival step, int[] before) {
         synchronized (tables) {
-            if (known.sights != places.sights()) {
-                known = new ChannelDifferences(places.sights());
+            if (known.keyVersion != places.keyVersion()) {
+                known = new ChecksByEvent(places.keyVersion());
             }
             var now = known;
-            var seeing =
+            var affected =
                     Stream.of(all)
-                            .filter(it -> it.sees(host, before, step.state()))
+                            .filter(it -> it.isAffectedBy(host, before, step.state()))
                             .toArray(ClaimGroup[]::new);
-            boolean right = stillRight(seeing, step, before);
-            if (right) {
-                if (questions.isEmpty()) {
-                    findQuestions();
+            boolean holds = stillHolds(affected, step, before);
+            if (holds) {
+                if (checks.isEmpty()) {
+                    buildChecks();
                 }
                 now.put(
                         step.event(),
-                        Stream.of(seeing)
-                                .filter(it -> !it.isAboutNothingBut(host))
-                                .map(questions::get)
+                        Stream.of(affected)
+                                .filter(it -> !it.dependsOnlyOn(host))
+                                .map(checks::get)
                                 .distinct()
                                 .toList());
             }
-            return right;
+            return holds;
         }
     }
 }

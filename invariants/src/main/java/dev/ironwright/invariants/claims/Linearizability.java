@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Linearizability: which states the object behind a service can be in after each history that was
-/// reached.
+/// An incremental linearizability checker for client histories.
 ///
-/// A history is one event longer than another, so what is possible after it follows from what was
-/// possible before: operations that wait may be executed when one returns, and those ways remain in
-/// which it has got its result. The history is linearizable when a way remains. Remembered by history.
+/// For each history it caches the possible configurations of the sequential specification,
+/// derived from those of the history without its last event. At a response, pending operations
+/// are executed in every order, and the configurations that yield the observed result are kept.
+/// The history is linearizable if any configuration remains.
 public final class Linearizability {
 
-    private final Map<Key, Set<Way>> known = new ConcurrentHashMap<>();
+    private final Map<Key, Set<Configuration>> known = new ConcurrentHashMap<>();
 
     private record Key(Sequential<?, ?> specification, int executions, History history) {
 
@@ -32,17 +32,17 @@ public final class Linearizability {
         }
     }
 
-    /// How the operations may have been executed so far.
+    /// A state of the sequential specification, with the operations executed to reach it.
     ///
-    /// @param times how often each was, by client and index
-    /// @param gotten the results that the pending operation of each client could return
-    private record Way(Object state, List<List<Integer>> times, List<Set<Object>> gotten) {}
+    /// @param times the execution count of each operation, by client and index
+    /// @param results the results that each client's pending operation could return
+    private record Configuration(Object state, List<List<Integer>> times, List<Set<Object>> results) {}
 
     public boolean explain(Linearizable claim) {
-        return !ways(new Key(claim.specification(), claim.executions(), claim.history())).isEmpty();
+        return !configs(new Key(claim.specification(), claim.executions(), claim.history())).isEmpty();
     }
 
-    private Set<Way> ways(Key key) {
+    private Set<Configuration> configs(Key key) {
         var found = known.get(key);
         if (found == null) {
             found = compute(key);
@@ -51,54 +51,54 @@ public final class Linearizability {
         return found;
     }
 
-    private Set<Way> compute(Key key) {
+    private Set<Configuration> compute(Key key) {
         var last = key.history.last();
         if (last.isEmpty()) {
-            return Set.of(nothing(key));
+            return Set.of(initial(key));
         }
-        var before = ways(key.before());
+        var before = configs(key.before());
         return switch (last.get()) {
             case Event.Invoked(int client, var _) ->
                     before.stream()
-                            .map(way -> invoked(way, client))
+                            .map(config -> invoked(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, History.Abandoned _) ->
                     before.stream()
-                            .map(way -> returned(way, client))
+                            .map(config -> returned(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, var result) ->
-                    closed(key.before(), before).stream()
-                            .filter(way -> way.gotten.get(client).contains(result))
-                            .map(way -> returned(way, client))
+                    closure(key.before(), before).stream()
+                            .filter(config -> config.results.get(client).contains(result))
+                            .map(config -> returned(config, client))
                             .collect(ImmutableSet.toImmutableSet());
         };
     }
 
-    private static Way nothing(Key key) {
+    private static Configuration initial(Key key) {
         var clients = key.history.clients();
-        return new Way(
+        return new Configuration(
                 key.specification.initial(),
                 clients.stream().map(_ -> List.<Integer>of()).toList(),
                 clients.stream().map(_ -> Set.of()).toList());
     }
 
-    private static Way invoked(Way way, int client) {
-        var mine = new ArrayList<>(way.times.get(client));
+    private static Configuration invoked(Configuration config, int client) {
+        var mine = new ArrayList<>(config.times.get(client));
         mine.add(0);
-        return new Way(way.state, with(way.times, client, List.copyOf(mine)), way.gotten);
+        return new Configuration(config.state, with(config.times, client, List.copyOf(mine)), config.results);
     }
 
-    private static Way returned(Way way, int client) {
-        return new Way(way.state, way.times, with(way.gotten, client, Set.of()));
+    private static Configuration returned(Configuration config, int client) {
+        return new Configuration(config.state, config.times, with(config.results, client, Set.of()));
     }
 
-    /// With every way in which operations may be executed on.
-    private static Set<Way> closed(Key key, Set<Way> ways) {
-        var all = new LinkedHashSet<>(ways);
-        var open = new ArrayDeque<>(ways);
+    /// Returns all configurations reachable by executing further operations.
+    private static Set<Configuration> closure(Key key, Set<Configuration> configs) {
+        var all = new LinkedHashSet<>(configs);
+        var open = new ArrayDeque<>(configs);
         while (!open.isEmpty()) {
-            var way = open.remove();
-            for (var next : onward(key, way)) {
+            var config = open.remove();
+            for (var next : successors(key, config)) {
                 if (all.add(next)) {
                     open.add(next);
                 }
@@ -107,38 +107,38 @@ public final class Linearizability {
         return all;
     }
 
-    private static List<Way> onward(Key key, Way way) {
-        var onward = new ArrayList<Way>();
-        for (int client = 0; client < way.times.size(); client++) {
-            for (int index = 0; index < way.times.get(client).size(); index++) {
-                if (way.times.get(client).get(index) < key.executions) {
-                    onward.add(executed(key, way, client, index));
+    private static List<Configuration> successors(Key key, Configuration config) {
+        var successors = new ArrayList<Configuration>();
+        for (int client = 0; client < config.times.size(); client++) {
+            for (int index = 0; index < config.times.get(client).size(); index++) {
+                if (config.times.get(client).get(index) < key.executions) {
+                    successors.add(executed(key, config, client, index));
                 }
             }
         }
-        return onward;
+        return successors;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Way executed(Key key, Way way, int client, int index) {
+    private static Configuration executed(Key key, Configuration config, int client, int index) {
         var at = key.history.clients().get(client);
         var call = at.all().get(index).call();
         var answer =
                 ((Sequential<Object, Object>) (Sequential) key.specification)
-                        .execute(way.state, call);
-        var mine = new ArrayList<>(way.times.get(client));
+                        .execute(config.state, call);
+        var mine = new ArrayList<>(config.times.get(client));
         mine.set(index, mine.get(index) + 1);
-        var gotten =
+        var results =
                 index < at.done().size()
-                        ? way.gotten
+                        ? config.results
                         : with(
-                                way.gotten,
+                                config.results,
                                 client,
                                 ImmutableSet.builder()
-                                        .addAll(way.gotten.get(client))
+                                        .addAll(config.results.get(client))
                                         .add(answer.result())
                                         .build());
-        return new Way(answer.state(), with(way.times, client, List.copyOf(mine)), gotten);
+        return new Configuration(answer.state(), with(config.times, client, List.copyOf(mine)), results);
     }
 
     private static <T> List<T> with(List<T> list, int place, T value) {

@@ -19,31 +19,33 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/// What claims make of the states that a host may come to.
+/// Decides whether a host's local transition is invisible to the claims, for partial-order
+/// reduction.
 ///
-/// A claim about one or two hosts and nothing else is asked of every pair of states, so that a host
-/// may go unnoticed from one that is in no wrong pair to any other. Of all other claims a host's
-/// role is visible.
+/// A claim over only one or two hosts is evaluated for every pair of local states, and a
+/// transition is invisible if it cannot hide a violation. For other claims, every transition of
+/// a role that they read is visible.
 final class LocalClaimView implements ClaimVisibility {
 
     private final LocalGraph graph;
     private final List<ClaimType> claims;
-    private final List<Asked> asked = new ArrayList<>();
+    private final List<HostClaim> hostClaims = new ArrayList<>();
     private final List<ClaimType> others = new ArrayList<>();
-    private final Map<Row, BitSet> wrong = new ConcurrentHashMap<>();
+    private final Map<Row, BitSet> violations = new ConcurrentHashMap<>();
 
-    /// A claim about one or two hosts.
-    private record Asked(ClaimType type, ClaimEvaluator question) {
+    /// A claim that quantifies over one or two hosts and no other part of the state.
+    private record HostClaim(ClaimType type, ClaimEvaluator evaluator) {
 
         List<Class<?>> roles() {
-            return question.located().stream()
+            return evaluator.stateComponents().stream()
                     .<Class<?>>map(i -> roleOf(type.components().get(i)).orElseThrow())
                     .toList();
         }
     }
 
-    /// Where a host is in one component of a claim, in some state, and another host in the other.
-    private record Row(Asked claim, int component, int host, int state, int other) {}
+    /// A cache key: one component of a claim is bound to `host` in `state`, and the other
+    /// component to the host `other`.
+    private record Row(HostClaim claim, int component, int host, int state, int other) {}
 
     LocalClaimView(Tables tables, LocalGraph graph) {
         this.graph = graph;
@@ -51,11 +53,11 @@ final class LocalClaimView implements ClaimVisibility {
         for (var claim : claims) {
             if (claim.is(Invariant.class) || claim.is(Reachable.class)) {
                 var evaluator = new ClaimEvaluator(tables, claim);
-                int hosts = evaluator.located().size();
+                int hosts = evaluator.stateComponents().size();
                 if ((hosts == 1 || hosts == 2)
-                        && evaluator.located().stream()
+                        && evaluator.stateComponents().stream()
                                 .allMatch(i -> roleOf(claim.components().get(i)).isPresent())) {
-                    asked.add(new Asked(claim, evaluator));
+                    hostClaims.add(new HostClaim(claim, evaluator));
                 } else {
                     others.add(claim);
                 }
@@ -79,7 +81,7 @@ final class LocalClaimView implements ClaimVisibility {
     @Override
     public boolean keeps(int host, int before, int after) {
         return others.stream().noneMatch(claim -> reads(claim, host))
-                && asked.stream().allMatch(claim -> keeps(claim, host, before, after));
+                && hostClaims.stream().allMatch(claim -> keeps(claim, host, before, after));
     }
 
     private boolean reads(ClaimType claim, int host) {
@@ -101,7 +103,7 @@ final class LocalClaimView implements ClaimVisibility {
         return graph.states(host) > 0 && role.isInstance(graph.state(host, 0));
     }
 
-    private boolean keeps(Asked claim, int host, int before, int after) {
+    private boolean keeps(HostClaim claim, int host, int before, int after) {
         var roles = claim.roles();
         for (int i = 0; i < roles.size(); i++) {
             if (hasRole(roles.get(i), host)) {
@@ -124,23 +126,23 @@ final class LocalClaimView implements ClaimVisibility {
     }
 
     private boolean within(Row before, Row after) {
-        var was = wrong(before);
+        var was = violations(before);
         if (was.isEmpty()) {
             return true;
         }
-        var is = wrong(after);
+        var is = violations(after);
         boolean self = before.host == before.other;
         return self
                 ? !was.get(before.state) || is.get(after.state)
                 : was.stream().allMatch(is::get);
     }
 
-    /// The states of the other host with which this one breaks the claim.
-    private BitSet wrong(Row row) {
-        return wrong.computeIfAbsent(row, this::ask);
+    /// Returns the states of the other host for which the claim fails.
+    private BitSet violations(Row row) {
+        return violations.computeIfAbsent(row, this::evaluate);
     }
 
-    private BitSet ask(Row row) {
+    private BitSet evaluate(Row row) {
         var states = new BitSet();
         boolean same = row.host == row.other;
         var one = at(row.host, row.state);
@@ -158,11 +160,11 @@ final class LocalClaimView implements ClaimVisibility {
         return new At<>(graph.id(host), graph.state(host, state));
     }
 
-    /// A claim that cannot be asked counts as broken: the search must come to where it says so.
+    /// A claim that throws counts as violated, so that the reduction preserves the error.
     private boolean fails(Row row, At<?> one, At<?> other) {
-        var evaluator = row.claim.question;
+        var evaluator = row.claim.evaluator;
         var values = new ArrayList<List<?>>();
-        for (int i = 0; i < evaluator.located().size(); i++) {
+        for (int i = 0; i < evaluator.stateComponents().size(); i++) {
             values.add(List.of(i == row.component ? one : other));
         }
         try {

@@ -12,10 +12,12 @@ import dev.ironwright.protocols.At;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A part of the state that a component of a claim can be about.
+/// A part of the state that a claim can quantify over, such as a host or the packets of a
+/// channel.
 ///
-/// What the claim sees of it is one id, its view. The view has elements, over which the claim's
-/// component ranges: most places have one, whose id is the view's, but packets have many.
+/// Its content in a given state is identified by an integer, the *view*. A view consists of the
+/// *elements* that the quantifier ranges over. A channel has one element per packet; most other
+/// parts have a single element, whose id equals the view.
 public sealed interface ObservedPart
         permits ObservedPart.Host,
                 ObservedPart.Packets,
@@ -27,57 +29,57 @@ public sealed interface ObservedPart
                 ChangedPlace,
                 WholePlace {
 
-    /// The id of what is seen here; only a [ChangedPlace] looks at `before`.
+    /// Returns the id of this part's content. Only [ChangedPlace] uses `before`.
     int view(int[] before, int[] state);
 
-    /// True when a view has many elements, or none.
+    /// Returns true if a view can have any number of elements, rather than exactly one.
     default boolean many() {
         return false;
     }
 
-    /// The ids of the elements of a view.
+    /// Returns the ids of a view's elements.
     default ImmutableIntArray elements(int view) {
         return ImmutableIntArray.of(view);
     }
 
-    /// The element behind an id.
+    /// Returns the element with this id.
     Object value(int element);
 
-    /// True when what is seen here may be another after this slot has changed.
+    /// Returns true if the view may depend on this slot.
     boolean reads(int slot);
 
-    /// True when the view is surely the same although this slot, which it reads, has changed.
+    /// Returns true if the change to this slot is guaranteed to leave the view unchanged.
     default boolean keeps(int slot, int[] before, int[] state) {
         return !reads(slot);
     }
 
-    /// What a component ranges over for this view.
+    /// Returns the values that a component ranges over in this view.
     default List<?> values(int view) {
         return elements(view).stream().mapToObj(this::value).toList();
     }
 
-    /// True when a component ranges over nothing for this view.
+    /// Returns true if the view has no elements.
     default boolean empty(int view) {
         return false;
     }
 
-    /// The elements that a later view has and an earlier one has not.
+    /// Returns the elements that are in `later` but not in `earlier`.
     default ImmutableIntArray newElements(int earlier, int later) {
         return earlier == later ? ImmutableIntArray.of() : elements(later);
     }
 
-    /// The values of the state that it is made of, where claims may read a part of each; nothing where
-    /// they see all or nothing.
+    /// Returns the underlying slots, or an empty list if field reads are not tracked for this
+    /// part.
     default List<Part> madeOf() {
         return List.of();
     }
 
-    /// The value of one slot.
+    /// A reference to one slot of the state vector.
     ///
-    /// @param before true for the one that it held before a step
+    /// @param before whether it refers to the value before the step
     record Part(int slot, boolean before) {}
 
-    /// The value behind an id of this slot, which is no channel's.
+    /// Decodes the id stored in a slot. The slot must not be a channel.
     static Object valueOf(Tables tables, int slot, int id) {
         if (slot < tables.hosts()) {
             return tables.state(slot, id);
@@ -88,7 +90,7 @@ public sealed interface ObservedPart
         return slot == tables.ghostSlot() ? tables.ghost(id) : tables.environment(id);
     }
 
-    /// A host.
+    /// The local state of one host.
     record Host(Tables tables, int host) implements ObservedPart {
 
         @Override
@@ -116,7 +118,7 @@ public sealed interface ObservedPart
         }
     }
 
-    /// The packets of some type from one host to another.
+    /// The in-flight packets of one message type from one host to another.
     record Packets(InboxReader reader, Channel channel, ChannelDifferences differences)
             implements ObservedPart {
 
@@ -130,7 +132,7 @@ public sealed interface ObservedPart
             return content == 0 ? 0 : reader.view(channel, content);
         }
 
-        /// Every message of a type that was ever sent, by its id.
+        /// Returns the ids of all messages of a type that were ever sent on this channel.
         public IntStream everSent(Class<?> type) {
             return IntStream.range(0, channel.sent())
                     .filter(message -> type.isInstance(channel.packet(message).message()));
@@ -179,7 +181,7 @@ public sealed interface ObservedPart
         }
     }
 
-    /// The packets of some type to one host, as one value.
+    /// The in-flight packets of one message type addressed to one host, as a single value.
     record Inbox(Tables tables, InboxReader reader) implements ObservedPart {
 
         @Override
@@ -203,9 +205,9 @@ public sealed interface ObservedPart
         }
     }
 
-    /// All packets of some type, for a claim about all of them or for a witness.
+    /// All in-flight packets of one message type.
     ///
-    /// @param copies false to list equal packets once
+    /// @param copies whether equal packets are listed repeatedly
     record AllPackets(Tables tables, InboxReader reader, boolean copies) implements ObservedPart {
 
         @Override
@@ -241,7 +243,7 @@ public sealed interface ObservedPart
         }
     }
 
-    /// What the state stands for in the eyes of a refinement.
+    /// The specification state that a refinement maps the protocol state to.
     record Abstract(Abstraction abstraction) implements ObservedPart {
 
         @Override
@@ -260,9 +262,9 @@ public sealed interface ObservedPart
         }
     }
 
-    /// The shared or the ghost variables, or the environment.
+    /// The shared variables, the ghost variables or the environment, as observed by a claim.
     ///
-    /// @param slot negative for an environment that cannot change
+    /// @param slot the index in the state vector; negative for a constant environment
     record Variables(Tables tables, int slot) implements ObservedPart {
 
         @Override

@@ -3,25 +3,25 @@ package dev.ironwright.invariants.claims;
 import java.util.List;
 import java.util.Optional;
 
-/// The views of two places with which every tuple of a [ClaimGroup] is known to be right.
+/// A bit-set cache for claims over two parts of the state, typically a host and a channel.
 ///
-/// After a step most groups are right, and most of them are about a host and the packets of one channel:
-/// one bit says so where a verdict would be looked up for each view.
+/// It records the pairs of contents for which the claims hold, so that the common case needs
+/// one bit test instead of several hash lookups.
 final class PassingPairs {
 
-    /// Where views are many, few pairs are met among many.
-    private static final int MOST_WORDS = 1 << 17;
+    /// Limits memory use, because large matrices are sparse.
+    private static final int MAX_WORDS = 1 << 17;
 
     private final ObservedPart one;
     private final ObservedPart other;
-    private final BitMatrix right = new BitMatrix(MOST_WORDS);
+    private final BitMatrix holds = new BitMatrix(MAX_WORDS);
 
     private PassingPairs(ObservedPart one, ObservedPart other) {
         this.one = one;
         this.other = other;
     }
 
-    /// Those of tuples about these places, if there are two and each is about one slot.
+    /// Returns a cache if there are exactly two parts and each reads a single slot.
     static Optional<PassingPairs> of(List<ObservedPart> places) {
         return places.size() == 2 && places.stream().allMatch(PassingPairs::isOfOneSlot)
                 ? Optional.of(new PassingPairs(places.getFirst(), places.getLast()))
@@ -44,18 +44,18 @@ final class PassingPairs {
         };
     }
 
-    /// True when every tuple of this step is known to be right.
+    /// Returns true if all tuples of this step are known to hold.
     boolean has(int[] before, int[] state) {
         int row = one.view(before, state);
         int bit = other.view(before, state);
         if (one.empty(row) || other.empty(bit)) {
             return true;
         }
-        return right.has(row, bit);
+        return holds.has(row, bit);
     }
 
-    /// Says that every tuple of this step is right.
+    /// Records that all tuples of this step hold.
     void add(int[] before, int[] state) {
-        right.add(one.view(before, state), other.view(before, state));
+        holds.add(one.view(before, state), other.view(before, state));
     }
 }

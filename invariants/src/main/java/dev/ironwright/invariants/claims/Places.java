@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/// The places that each kind of component ranges over; each place is made once.
+/// Creates and caches the parts of the state ([ObservedPart]) that each component of a claim
+/// ranges over.
 public final class Places {
 
     private final Tables tables;
@@ -30,11 +31,11 @@ public final class Places {
     private final Map<Class<?>, Abstraction> abstractions = new HashMap<>();
     private final Map<Component, ObservedPart> candidates = new HashMap<>();
     private @Nullable ReadClaims readClaims;
-    private final AtomicInteger sights = new AtomicInteger();
+    private final AtomicInteger keyVersion = new AtomicInteger();
 
     private static final int MANY = 1 << 10;
 
-    /// How many verdicts about the same places make it worth finding out what claims read of them.
+    /// The number of cache misses in a group at which read tracking is considered.
     private final int many;
 
     public Places(Tables tables) {
@@ -50,17 +51,17 @@ public final class Places {
         return many;
     }
 
-    /// Says that some claims see other parts of places now than before.
-    void seeOtherwise() {
-        sights.incrementAndGet();
+    /// Signals that a group has changed its cache key functions.
+    void keysChanged() {
+        keyVersion.incrementAndGet();
     }
 
-    /// Grows when claims see other parts of places.
-    int sights() {
-        return sights.get();
+    /// Returns a counter that increases whenever cache key functions change.
+    int keyVersion() {
+        return keyVersion.get();
     }
 
-    /// What tells which parts of places claims read. Callers hold the lock of the tables.
+    /// Returns the instrumented claims. Callers must hold the lock on the tables.
     ReadClaims readClaims() {
         if (readClaims == null) {
             readClaims = new ReadClaims(tables);
@@ -68,8 +69,8 @@ public final class Places {
         return readClaims;
     }
 
-    /// The places of a component so far; those of packets grow as hosts begin to talk. Callers hold the
-    /// lock of the tables.
+    /// Returns the parts that a component ranges over. For packets, the list grows as channels
+    /// are discovered. Callers must hold the lock on the tables.
     public List<ObservedPart> of(Component component) {
         return switch (component) {
             case Component.Packets(var message) -> packets(message);
@@ -77,7 +78,7 @@ public final class Places {
         };
     }
 
-    /// The places of an abstraction are found by way of others.
+    /// Avoids `computeIfAbsent`, because creating an abstraction calls this method recursively.
     private List<ObservedPart> known(Component component) {
         var known = fixed.get(component);
         if (known == null) {
@@ -148,7 +149,7 @@ public final class Places {
         };
     }
 
-    /// The place of the candidates for a witness.
+    /// Returns the part that supplies the candidates for a witness.
     ObservedPart candidates(Component witness) {
         return candidates.computeIfAbsent(witness, this::chosenFrom);
     }
@@ -158,7 +159,7 @@ public final class Places {
             case Component.Packets(var message) -> allPackets(message, false);
             case Component.Hosts(var state) -> allHosts(state);
             case Component.OfState _, Component.TheBounds _, Component.Values _ ->
-                    throw new IllegalArgumentException("a witness is a packet or a host");
+                    throw new IllegalArgumentException("a witness must be a packet or a host");
         };
     }
 
@@ -185,7 +186,7 @@ public final class Places {
         return new PacketCopies(all);
     }
 
-    /// What states stand for in the eyes of this refinement.
+    /// Returns the abstraction function of a refinement.
     Abstraction abstraction(ClaimType refinement) {
         var known = abstractions.get(refinement.record());
         if (known != null) {

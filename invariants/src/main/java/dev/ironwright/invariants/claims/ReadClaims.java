@@ -11,9 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The claims of a model once more, as code that tells what it reads.
-///
-/// Callers hold the lock of the tables.
+/// Instrumented copies of a model's claims that record the fields they read. Callers must hold
+/// the lock on the tables.
 final class ReadClaims {
 
     private final Tables tables;
@@ -28,7 +27,7 @@ final class ReadClaims {
         readings = new Readings(tables.instance().model().type());
     }
 
-    /// The values of a slot as those claims see them that have read so much of them.
+    /// Returns the projection of a slot's values onto the given fields.
     SeenValues seen(int slot, PartsRead read) {
         return seen.computeIfAbsent(
                 new Seen(slot, read), it -> new SeenValues(tables, it.slot, it.read));
@@ -38,7 +37,7 @@ final class ReadClaims {
         return readings;
     }
 
-    /// What asks the same about copied values.
+    /// Returns an evaluator for the instrumented copy of the same claim.
     ClaimEvaluator copyOf(ClaimEvaluator evaluator) {
         return copies.computeIfAbsent(evaluator, this::copy);
     }
@@ -46,7 +45,7 @@ final class ReadClaims {
     private ClaimEvaluator copy(ClaimEvaluator evaluator) {
         var type = evaluator.type();
         if (type.is(Linearizable.class)) {
-            throw new IllegalArgumentException("a history is asked as a whole: " + type.name());
+            throw new IllegalArgumentException("read tracking does not support the linearizability claim " + type.name());
         }
         var record = readings.copyOf(type.record()).asSubclass(Claim.class);
         var domains = evaluator.domains().stream().<List<?>>map(readings::copies).toList();

@@ -15,31 +15,32 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/// Verifies that a refinement treats interchangeable hosts and values alike.
+/// Verifies that a refinement respects the model's declared symmetry.
 ///
-/// What a state stands for need not name hosts: it may be a list by their index. So it is asked what a
-/// renamed state stands for; states that stand for the same must do so when both are renamed, and a
-/// step is allowed if it is when it is renamed. Callers hold the lock of the tables.
+/// An abstract state cannot always be permuted directly: it may be a list indexed by host. This
+/// class therefore permutes protocol states. States with equal abstractions must still have
+/// equal abstractions afterwards, and a step must be allowed exactly if its permutation is.
+/// Callers must hold the lock on the tables.
 final class RefinementLikeness implements Runnable {
 
-    /// How many states and steps that no state of the search has are renamed once more.
-    private static final int MOST = 500;
+    /// The maximum number of states and steps to check beyond those that the search visited.
+    private static final int MAX_EXTRA = 500;
 
     private final Tables tables;
     private final RefinementTable refinement;
     private final Abstraction abstraction;
     private final List<Exchange> exchanges;
     private final boolean structural;
-    private final Map<Standing, Integer> images = new HashMap<>();
+    private final Map<ImageKey, Integer> images = new HashMap<>();
     private final Queue<int[]> begun = new ArrayDeque<>();
     private final Queue<int[]> read = new ArrayDeque<>();
-    private final Queue<Judged> judged = new ArrayDeque<>();
+    private final Queue<CheckedStep> checkedSteps = new ArrayDeque<>();
     private int beyond;
 
-    private record Standing(Exchange exchange, int abstractState) {}
+    private record ImageKey(Exchange exchange, int abstractState) {}
 
     @SuppressWarnings("ArrayRecordComponent")
-    private record Judged(int[] before, int[] after) {}
+    private record CheckedStep(int[] before, int[] after) {}
 
     RefinementLikeness(
             Tables tables,
@@ -60,25 +61,25 @@ final class RefinementLikeness implements Runnable {
         read.add(state);
     }
 
-    void judged(int[] before, int[] after) {
-        judged.add(new Judged(before, after));
+    void recordStep(int[] before, int[] after) {
+        checkedSteps.add(new CheckedStep(before, after));
     }
 
-    void begun(int[] state) {
+    void recordInitial(int[] state) {
         begun.add(state);
     }
 
     @Override
     public void run() {
-        drain(begun, this::compareBeginning);
+        drain(begun, this::compareInitial);
         drain(read, this::compareState);
-        drain(judged, this::compareStep);
+        drain(checkedSteps, this::compareStep);
     }
 
-    /// What is asked about images adds to the queue in its turn.
+    /// Processes the queue, which grows as permuted states are evaluated.
     private <T> void drain(Queue<T> queue, Consumer<T> compare) {
         int reached = queue.size();
-        while (!queue.isEmpty() && (reached > 0 || beyond < MOST)) {
+        while (!queue.isEmpty() && (reached > 0 || beyond < MAX_EXTRA)) {
             beyond += reached > 0 ? 0 : 1;
             reached--;
             compare.accept(queue.remove());
@@ -101,60 +102,56 @@ final class RefinementLikeness implements Runnable {
                 throw e.mistake().kind() == Mistake.Kind.NOT_SYMMETRIC
                         ? e
                         : differs(
-                                "a state has no abstraction when interchangeable hosts or values"
-                                        + " change places",
+                                "the abstraction function fails when interchangeable" + " hosts or values are swapped",
                                 exchange,
-                                said(state),
+                                describe(state),
                                 e.mistake().what());
             }
         }
     }
 
     private void compareState(int[] state, int[] image, Exchange exchange) {
-        int stands = abstraction.of(state);
+        int abstractState = abstraction.of(state);
         int other = abstraction.of(image);
-        var known = images.putIfAbsent(new Standing(exchange, stands), other);
+        var known = images.putIfAbsent(new ImageKey(exchange, abstractState), other);
         boolean named =
                 !structural
                         || abstraction
                                 .value(other)
-                                .equals(exchange.images().of(abstraction.value(stands)));
+                                .equals(exchange.images().of(abstraction.value(abstractState)));
         if (known != null && known != other || !named) {
             throw differs(
-                    "states that stand for the same do not when interchangeable hosts or values"
-                            + " change places",
+                    "the abstraction function gives inconsistent results when" + " interchangeable hosts or values are swapped",
                     exchange,
-                    said(state) + " stands for " + abstraction.value(stands),
-                    said(image) + " stands for " + abstraction.value(other));
+                    describe(state) + " maps to " + abstraction.value(abstractState),
+                    describe(image) + " maps to " + abstraction.value(other));
         }
     }
 
-    private void compareBeginning(int[] state) {
+    private void compareInitial(int[] state) {
         for (var exchange : exchanges) {
             var image = image(state, exchange);
-            if (refinement.beginsWith(state) != refinement.beginsWith(image)) {
+            if (refinement.mapsToInitial(state) != refinement.mapsToInitial(image)) {
                 throw differs(
-                        "a beginning is allowed, and is not when interchangeable hosts or values"
-                                + " change places",
+                        "swapping interchangeable hosts or values changes whether the" + " specification allows an initial state",
                         exchange,
-                        said(state),
-                        said(image));
+                        describe(state),
+                        describe(image));
             }
         }
     }
 
-    private void compareStep(Judged step) {
+    private void compareStep(CheckedStep step) {
         boolean allowed = refinement.allows(step.before, step.after);
         for (var exchange : exchanges) {
             var before = image(step.before, exchange);
             var after = image(step.after, exchange);
             if (refinement.allows(before, after) != allowed) {
                 throw differs(
-                        "a step is allowed, and is not when interchangeable hosts or values change"
-                                + " places",
+                        "swapping interchangeable hosts or values changes whether the" + " specification allows a step",
                         exchange,
-                        said(step.before) + " → " + said(step.after),
-                        said(before) + " → " + said(after));
+                        describe(step.before) + " → " + describe(step.after),
+                        describe(before) + " → " + describe(after));
             }
         }
     }
@@ -164,7 +161,7 @@ final class RefinementLikeness implements Runnable {
         return AsymmetryMistake.differs(name, rule, exchange.words(), one, image);
     }
 
-    private String said(int[] state) {
+    private String describe(int[] state) {
         return new Values(tables).of(state).hosts().toString();
     }
 }

@@ -25,16 +25,17 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// One refinement's verdicts, by pairs of abstract states.
+/// Checks protocol steps against the specification of one refinement.
 ///
-/// A step between two of them is right when the specification can do it in as many of its own steps
-/// as are allowed. Steps of the specification are found by its own local tables.
+/// A step is allowed if it leaves the abstract state unchanged, or if the specification can
+/// make the same change within [Refinement#steps] steps. Results are cached by pair of abstract
+/// states.
 final class RefinementTable {
 
-    private static final int RIGHT = 0;
-    private static final int WRONG = 1;
+    private static final int HOLDS = 0;
+    private static final int VIOLATED = 1;
 
-    /// How many allowed steps a report shows.
+    /// The maximum number of allowed steps listed in a report.
     private static final int SHOWN = 5;
 
     private final Tables tables;
@@ -42,51 +43,51 @@ final class RefinementTable {
     private final PairMap verdicts = new PairMap();
     private final Map<Object, Map<Object, Action<?>>> successors = new HashMap<>();
     private @Nullable Stepper specification;
-    private Consumer<int[]> onBegun = _ -> {};
-    private BiConsumer<int[], int[]> onJudged = (_, _) -> {};
+    private Consumer<int[]> onInitialState = _ -> {};
+    private BiConsumer<int[], int[]> onStepChecked = (_, _) -> {};
 
     RefinementTable(Tables tables, Abstraction abstraction) {
         this.tables = tables;
         this.abstraction = abstraction;
     }
 
-    long asked() {
-        return verdicts.size() + abstraction.asked();
+    long evaluations() {
+        return verdicts.size() + abstraction.evaluations();
     }
 
-    /// The refinement's record, about this state.
+    /// Instantiates the refinement's record with the values of a state.
     Refinement<?> claim(int[] state) {
         return abstraction.refinement(state);
     }
 
-    /// The id of all that the refinement reads of a state.
+    /// Returns an id for the abstraction's inputs in a state.
     int view(int[] state) {
         return abstraction.view(state);
     }
 
-    /// Watches what it is asked from now on.
-    Runnable likeness(List<Exchange> exchanges) {
-        var likeness = new RefinementLikeness(tables, this, abstraction, exchanges);
-        abstraction.onComputed(likeness::read);
-        onJudged = likeness::judged;
-        onBegun = likeness::begun;
-        return likeness;
+    /// Starts recording evaluations, and returns a task that checks them for symmetry.
+    Runnable symmetryCheck(List<Exchange> exchanges) {
+        var symmetryCheck = new RefinementLikeness(tables, this, abstraction, exchanges);
+        abstraction.onComputed(symmetryCheck::read);
+        onStepChecked = symmetryCheck::recordStep;
+        onInitialState = symmetryCheck::recordInitial;
+        return symmetryCheck;
     }
 
-    /// True when an initial state stands for one of the specification's.
-    boolean begins(int[] state) {
-        onBegun.accept(state.clone());
-        return beginsWith(state);
+    /// Returns true if the state maps to an initial state of the specification.
+    boolean checkInitial(int[] state) {
+        onInitialState.accept(state.clone());
+        return mapsToInitial(state);
     }
 
-    boolean beginsWith(int[] state) {
+    boolean mapsToInitial(int[] state) {
         int id = abstraction.of(state);
         synchronized (tables) {
             return initial(state).contains(abstraction.value(id));
         }
     }
 
-    /// True when each specification can do this step, or sees nothing of it.
+    /// Returns true if every refinement allows the step.
     static boolean allAllow(RefinementTable[] all, Arrival step) {
         for (var refinement : all) {
             if (!refinement.allows(step)) {
@@ -96,7 +97,7 @@ final class RefinementTable {
         return true;
     }
 
-    /// True when the specification can do this step, or sees nothing of it.
+    /// Returns true if the step maps to stuttering or to steps of the specification.
     boolean allows(Arrival step) {
         var before = step.before();
         return before == null
@@ -122,30 +123,30 @@ final class RefinementTable {
         if (!tables.optimizations().enabled()) {
             synchronized (tables) {
                 successors.clear();
-                return way(abstraction.value(from), abstraction.value(to), before).isPresent();
+                return shortestPath(abstraction.value(from), abstraction.value(to), before).isPresent();
             }
         }
         int known = verdicts.get(from, to);
-        return (known == PairMap.ABSENT ? judge(from, to, before, after) : known) == RIGHT;
+        return (known == PairMap.ABSENT ? checkAndCache(from, to, before, after) : known) == HOLDS;
     }
 
-    private int judge(int from, int to, int[] before, int[] after) {
+    private int checkAndCache(int from, int to, int[] before, int[] after) {
         synchronized (tables) {
             int known = verdicts.get(from, to);
             if (known == PairMap.ABSENT) {
-                var way = way(abstraction.value(from), abstraction.value(to), before);
-                known = way.isPresent() ? RIGHT : WRONG;
+                var shortestPath = shortestPath(abstraction.value(from), abstraction.value(to), before);
+                known = shortestPath.isPresent() ? HOLDS : VIOLATED;
                 verdicts.put(from, to, known);
-                onJudged.accept(before.clone(), after.clone());
+                onStepChecked.accept(before.clone(), after.clone());
             }
             return known;
         }
     }
 
-    /// The shortest way of the specification from one of its states to another; callers hold the lock.
+    /// Returns a shortest path between two specification states. Callers must hold the lock.
     ///
-    /// @param state any state of the protocol, from which the specification is found
-    private Optional<List<Action<?>>> way(Object from, Object to, int[] state) {
+    /// @param state any protocol state, used to instantiate the refinement
+    private Optional<List<Action<?>>> shortestPath(Object from, Object to, int[] state) {
         if (from.equals(to)) {
             return Optional.of(List.of());
         }
@@ -206,14 +207,14 @@ final class RefinementTable {
         return specification;
     }
 
-    /// The behaviour of the specification beside these states, of which the last is not allowed.
+    /// Maps a counterexample to the specification's states and steps.
     AbstractRun run(List<int[]> states) {
         synchronized (tables) {
             var values =
                     states.stream().map(abstraction::of).<Object>map(abstraction::value).toList();
             var steps = new ArrayList<List<Action<?>>>();
             for (int i = 0; i + 2 < values.size(); i++) {
-                steps.add(way(values.get(i), values.get(i + 1), states.get(i)).orElse(List.of()));
+                steps.add(shortestPath(values.get(i), values.get(i + 1), states.get(i)).orElse(List.of()));
             }
             return new AbstractRun(values, steps, nearest(values, states.getLast()));
         }

@@ -10,7 +10,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The values of one slot as claims see them: those of which they have read the same are one.
+/// Projects the values of one state-vector slot onto the fields that claims read. Values that
+/// agree in those fields get the same id.
 final class SeenValues {
 
     private static final VarHandle SEEN = MethodHandles.arrayElementVarHandle(int[].class);
@@ -22,7 +23,7 @@ final class SeenValues {
     private final PartsRead read;
     private final Map<Object, Integer> ids = new HashMap<>();
 
-    /// What is seen of each value, plus 1.
+    /// For each value, the id of its projection plus 1, or 0 if not yet computed.
     private volatile int[] seen = new int[16];
 
     SeenValues(Tables tables, int slot, PartsRead read) {
@@ -44,19 +45,19 @@ final class SeenValues {
                                 .equals(ObservedPart.valueOf(tables, slot, other));
     }
 
-    /// True when claims see no difference between two values.
+    /// Returns true if two values have the same projection.
     boolean alike(int one, int other) {
         return one == other || of(one) == of(other);
     }
 
-    /// The id of what is seen of the value behind an id.
+    /// Returns the id of a value's projection.
     int of(int value) {
         var known = seen;
         int id = value < known.length ? (int) SEEN.getAcquire(known, value) - 1 : UNSEEN;
-        return id == UNSEEN ? look(value) : id;
+        return id == UNSEEN ? project(value) : id;
     }
 
-    private int look(int value) {
+    private int project(int value) {
         synchronized (tables) {
             var parts = read.of(ObservedPart.valueOf(tables, slot, value));
             int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(parts), _ -> ids.size());

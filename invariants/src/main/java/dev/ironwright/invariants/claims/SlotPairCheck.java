@@ -3,16 +3,17 @@ package dev.ironwright.invariants.claims;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// All groups that are about a host and one other slot: one bit says that all are right of two ids.
+/// Checks all claims that read one host and one other slot of the state vector, caching each
+/// passing pair of values as a single bit.
 final class SlotPairCheck implements StateCheck {
 
-    /// Where ids are many, few pairs are met among many.
-    private static final int MOST_WORDS = 1 << 19;
+    /// Limits memory use, because large matrices are sparse.
+    private static final int MAX_WORDS = 1 << 19;
 
     private final int host;
     private final int other;
     private final ClaimGroup[] groups;
-    private final BitMatrix right = new BitMatrix(MOST_WORDS);
+    private final BitMatrix holds = new BitMatrix(MAX_WORDS);
 
     SlotPairCheck(int host, int other, List<ClaimGroup> groups) {
         this.host = host;
@@ -20,9 +21,9 @@ final class SlotPairCheck implements StateCheck {
         this.groups = groups.toArray(ClaimGroup[]::new);
     }
 
-    /// The slot that a group is about besides this host, if there is just one and it sees no change.
+    /// Returns the other slot, if the group reads exactly two slots of a single state.
     static OptionalInt otherSlot(ClaimGroup group, int host) {
-        var slots = group.looksAt().stream().mapToInt(SlotPairCheck::slotOf).toArray();
+        var slots = group.observedParts().stream().mapToInt(SlotPairCheck::slotOf).toArray();
         if (slots.length != 2 || slots[0] < 0 || slots[1] < 0) {
             return OptionalInt.empty();
         }
@@ -44,18 +45,18 @@ final class SlotPairCheck implements StateCheck {
         };
     }
 
-    /// Not only those groups are asked that see a difference: then all are right of these ids.
+    /// Checks unaffected groups too, because the cached bit must be valid for all of them.
     @Override
-    public boolean stillRight(int[] before, int[] state) {
-        if (right.has(state[host], state[other])) {
+    public boolean stillHolds(int[] before, int[] state) {
+        if (holds.has(state[host], state[other])) {
             return true;
         }
         for (var group : groups) {
-            if (!group.stillRight(before, state)) {
+            if (!group.stillHolds(before, state)) {
                 return false;
             }
         }
-        right.add(state[host], state[other]);
+        holds.add(state[host], state[other]);
         return true;
     }
 }

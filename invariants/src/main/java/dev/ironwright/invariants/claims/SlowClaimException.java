@@ -2,7 +2,7 @@ package dev.ironwright.invariants.claims;
 
 import java.io.Serial;
 
-/// A claim takes longer than it may, so that nobody knows what it says.
+/// Thrown when the evaluation of a claim exceeds its time limit.
 public final class SlowClaimException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
@@ -10,11 +10,11 @@ public final class SlowClaimException extends RuntimeException {
     private final String claim;
 
     SlowClaimException(String claim) {
-        super("a claim takes too long: claim=" + claim);
+        super("the time limit was exceeded while evaluating claim" + claim);
         this.claim = claim;
     }
 
-    /// The name of the claim.
+    /// Returns the name of the claim.
     public String claim() {
         return claim;
     }

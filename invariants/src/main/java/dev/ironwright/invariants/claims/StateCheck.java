@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.claims;
 
-/// Whether some tuples are right of a state.
+/// An incremental check that a set of claims still holds after a step.
 interface StateCheck {
 
-    /// True when they are, as they were of the state before, about which they were asked.
-    boolean stillRight(int[] before, int[] state);
+    /// Returns true if the claims hold in `state`, given that this check passed for `before`.
+    boolean stillHolds(int[] before, int[] state);
 }

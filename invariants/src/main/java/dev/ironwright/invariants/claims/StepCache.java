@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The steps that are known to be right, by their event and by what claims about steps see of the state
-/// before it: its context.
+/// Caches the transitions that satisfy all step invariants and refinements.
 ///
-/// Most claims about steps see little of the hosts that do not act. So the same event is met in many
-/// states that look alike to them, and is asked about once for all of these.
+/// The key is the transition's event id and its *context*: the parts of the source state that
+/// those claims read. Most claims read little of the hosts that do not act, so many states
+/// share a context.
 final class StepCache {
 
     private static final VarHandle SEEN = MethodHandles.arrayElementVarHandle(int[].class);
 
-    /// For how many steps there is room; the others are asked about again.
-    private static final int MOST_WORDS = 1 << 22;
+    /// The capacity in 64-bit words. Steps that do not fit are checked again each time.
+    private static final int MAX_WORDS = 1 << 22;
 
-    /// Stands for a step that changes nothing; events are counted from 1.
-    private static final int REST = 0;
+    /// The column for a stuttering step; events start at column 1.
+    private static final int STUTTER = 0;
 
     private final Tables tables;
     private final Places places;
@@ -34,19 +34,19 @@ final class StepCache {
     private final RefinementTable[] refinements;
     private volatile Contexts now;
 
-    /// The contexts while claims see the same parts of places, of the same types of messages.
+    /// One generation of the step cache, valid until claims read new fields or message types.
     ///
-    /// @param first the least; those of before are not met again
-    /// @param others what is seen of all but single hosts
-    /// @param right the contexts and events that are right together
+    /// @param first the smallest context id; smaller ids belong to earlier generations
+    /// @param others the key functions of the parts that are not single hosts
+    /// @param holds the pairs of context and event that passed
     private record Contexts(
-            int sights,
+            int keyVersion,
             int kinds,
             int first,
             List<SeenHost> hosts,
             List<ClaimView> others,
             PairMap folds,
-            BitMatrix right) {}
+            BitMatrix holds) {}
 
     StepCache(Tables tables, Places places, ClaimTable claims, RefinementTable[] refinements) {
         this.tables = tables;
@@ -55,44 +55,44 @@ final class StepCache {
         this.refinements = refinements;
         now =
                 new Contexts(
-                        -1, -1, 0, List.of(), List.of(), new PairMap(), new BitMatrix(MOST_WORDS));
+                        -1, -1, 0, List.of(), List.of(), new PairMap(), new BitMatrix(MAX_WORDS));
     }
 
-    /// A place, and what claims see of it.
-    private record Seen(ObservedPart place, ClaimView sight) {}
+    /// A part of the state and its cache key function.
+    private record Seen(ObservedPart place, ClaimView key) {}
 
-    /// What claims see of one host while it does not act.
+    /// Computes the contribution of one host's state to the key of the step cache.
     private static final class SeenHost {
         final int host;
 
-        /// The claims that are about nothing else.
+        /// The groups that read only this host.
         final List<ClaimGroup> own;
 
-        final List<ClaimView> sights;
+        final List<ClaimView> keys;
         private final Map<List<Integer>, Integer> ids = new HashMap<>();
 
-        /// What is seen of each state of the host, plus 1, if its own claims are known to be right of it.
+        /// For each host state, its key plus 1; 0 until `own` is known to hold there.
         private volatile int[] seen = new int[64];
 
-        SeenHost(int host, List<ClaimGroup> own, List<ClaimView> sights) {
+        SeenHost(int host, List<ClaimGroup> own, List<ClaimView> keys) {
             this.host = host;
             this.own = own;
-            this.sights = sights;
+            this.keys = keys;
         }
 
-        /// The id of what is seen, or [PairMap#ABSENT] when that is not known.
+        /// Returns the key, or [PairMap#ABSENT] if it has not been computed.
         int of(int[] state) {
             int id = state[host];
             var known = seen;
             return id < known.length ? (int) SEEN.getAcquire(known, id) - 1 : PairMap.ABSENT;
         }
 
-        /// Callers hold the lock of the tables.
-        int look(int[] state) {
-            if (!own.stream().allMatch(group -> group.knownRight(state))) {
+        /// Callers must hold the lock on the tables.
+        int computeKey(int[] state) {
+            if (!own.stream().allMatch(group -> group.holdsWhenStuttering(state))) {
                 return PairMap.ABSENT;
             }
-            var all = sights.stream().map(sight -> sight.of(state, state)).toList();
+            var all = keys.stream().map(key -> key.of(state, state)).toList();
             int found = ids.computeIfAbsent(all, _ -> ids.size());
             int id = state[host];
             if (id >= seen.length) {
@@ -103,22 +103,22 @@ final class StepCache {
         }
     }
 
-    /// The context of steps from this state, or [Monitor#NONE] when it is not known yet.
+    /// Returns the context of steps from this state, or [Monitor#NONE] if it is not yet known.
     int of(int[] state) {
         var contexts = current();
         int folded = 0;
         for (var host : contexts.hosts) {
             int seen = host.of(state);
             if (seen == PairMap.ABSENT) {
-                seen = look(host, state);
+                seen = computeKey(host, state);
                 if (seen == PairMap.ABSENT) {
                     return Monitor.NONE;
                 }
             }
             folded = fold(contexts, folded, seen);
         }
-        for (var sight : contexts.others) {
-            folded = fold(contexts, folded, sight.of(state, state));
+        for (var key : contexts.others) {
+            folded = fold(contexts, folded, key.of(state, state));
         }
         for (var refinement : refinements) {
             folded = fold(contexts, folded, refinement.view(state));
@@ -126,9 +126,9 @@ final class StepCache {
         return contexts.first + folded;
     }
 
-    private int look(SeenHost host, int[] state) {
+    private int computeKey(SeenHost host, int[] state) {
         synchronized (tables) {
-            return host.look(state);
+            return host.computeKey(state);
         }
     }
 
@@ -147,44 +147,44 @@ final class StepCache {
         }
     }
 
-    /// True when every claim is known to be right of a step that changes nothing.
-    boolean rightAtRest(int context, int[] state) {
-        if (knows(context, REST)) {
+    /// Returns true if all claims are known to hold for a stuttering step.
+    boolean holdsWhenStuttering(int context, int[] state) {
+        if (contains(context, STUTTER)) {
             return true;
         }
-        boolean right = claims.knownRight(state);
-        if (right) {
-            learn(context, REST);
+        boolean holds = claims.holdsWhenStuttering(state);
+        if (holds) {
+            put(context, STUTTER);
         }
-        return right;
+        return holds;
     }
 
-    /// True when this event is known to be right in a context.
-    boolean knowsRight(int context, int event) {
-        return knows(context, event + 1);
+    /// Returns true if the event is known to satisfy all claims in this context.
+    boolean knownToHold(int context, int event) {
+        return contains(context, event + 1);
     }
 
-    /// Remembers that an event was right in a context.
-    void right(int context, int event) {
-        learn(context, event + 1);
+    /// Records that the event satisfies all claims in this context.
+    void recordPass(int context, int event) {
+        put(context, event + 1);
     }
 
-    private boolean knows(int context, int event) {
+    private boolean contains(int context, int event) {
         var contexts = now;
-        return context >= contexts.first && contexts.right.has(context - contexts.first, event);
+        return context >= contexts.first && contexts.holds.has(context - contexts.first, event);
     }
 
-    private void learn(int context, int event) {
+    private void put(int context, int event) {
         synchronized (tables) {
             var contexts = now;
             if (isCurrent(contexts) && context >= contexts.first) {
-                contexts.right.add(context - contexts.first, event);
+                contexts.holds.add(context - contexts.first, event);
             }
         }
     }
 
     private boolean isCurrent(Contexts contexts) {
-        return contexts.sights == places.sights() && contexts.kinds == tables.kinds();
+        return contexts.keyVersion == places.keyVersion() && contexts.kinds == tables.kinds();
     }
 
     private Contexts current() {
@@ -198,51 +198,51 @@ final class StepCache {
             if (isCurrent(old)) {
                 return old;
             }
-            int sights = places.sights();
+            int keyVersion = places.keyVersion();
             int kinds = tables.kinds();
             var groups = claims.groups();
             var together =
                     groups.stream()
-                            .filter(group -> hostOf(group.looksAt()) < 0)
+                            .filter(group -> hostOf(group.observedParts()) < 0)
                             .flatMap(this::seenBy)
                             .distinct()
                             .toList();
             now =
                     new Contexts(
-                            sights,
+                            keyVersion,
                             kinds,
                             old.first + old.folds.size() + 1,
                             IntStream.range(0, tables.hosts())
                                     .mapToObj(host -> seenHost(host, groups, together))
                                     .toList(),
-                            sights(together, -1),
+                            keys(together, -1),
                             new PairMap(),
-                            new BitMatrix(MOST_WORDS));
+                            new BitMatrix(MAX_WORDS));
             return now;
         }
     }
 
     private SeenHost seenHost(int host, List<ClaimGroup> groups, List<Seen> together) {
-        var own = groups.stream().filter(group -> hostOf(group.looksAt()) == host).toList();
-        return new SeenHost(host, own, sights(together, host));
+        var own = groups.stream().filter(group -> hostOf(group.observedParts()) == host).toList();
+        return new SeenHost(host, own, keys(together, host));
     }
 
-    private List<ClaimView> sights(List<Seen> some, int host) {
+    private List<ClaimView> keys(List<Seen> some, int host) {
         return some.stream()
                 .filter(seen -> hostOf(List.of(seen.place)) == host)
-                .map(Seen::sight)
+                .map(Seen::key)
                 .toList();
     }
 
-    /// What a group sees. What a step makes of hosts follows from its event, so a part of them is enough;
-    /// what it makes of ghost variables follows from all that they were.
+    /// Returns a group's key functions. The event determines a host's next state, so the fields
+    /// read suffice for hosts. The next ghost state depends on the entire previous one.
     private Stream<Seen> seenBy(ClaimGroup group) {
-        var sights = group.sights();
-        return IntStream.range(0, sights.size())
+        var keys = group.keys();
+        return IntStream.range(0, keys.size())
                 .mapToObj(i -> {
-                    var place = group.looksAt().get(i);
+                    var place = group.observedParts().get(i);
                     boolean hosts = slots(place).allMatch(slot -> slot < tables.hosts());
-                    return new Seen(place, hosts ? sights.get(i) : new ClaimView.Everything(place));
+                    return new Seen(place, hosts ? keys.get(i) : new ClaimView.Everything(place));
                 });
     }
 
@@ -250,7 +250,7 @@ final class StepCache {
         return place.madeOf().stream().mapToInt(ObservedPart.Part::slot);
     }
 
-    /// The host that places are about if they are about nothing else, or -1.
+    /// Returns the host if these parts read one host and nothing else, otherwise -1.
     private int hostOf(List<ObservedPart> some) {
         if (some.stream().anyMatch(place -> place.madeOf().isEmpty())) {
             return -1;

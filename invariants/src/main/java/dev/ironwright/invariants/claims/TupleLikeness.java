@@ -3,7 +3,7 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.tables.AsymmetryMistake;
 import dev.ironwright.explorer.tables.Equivariance.Exchange;
 import dev.ironwright.explorer.tables.Images;
-import dev.ironwright.invariants.claims.ClaimEvaluator.Asked;
+import dev.ironwright.invariants.claims.ClaimEvaluator.Evaluation;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Hosts;
@@ -18,19 +18,19 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Verifies that claims treat interchangeable hosts and values alike.
+/// Verifies that a claim respects the model's declared symmetry.
 ///
-/// Every tuple that was asked about is compared with its images, and those with theirs until there are
-/// too many of them.
+/// Every evaluation is repeated with interchangeable hosts or values swapped, and must give the
+/// same result. The swapped arguments are then swapped again, up to a limit.
 final class TupleLikeness implements Runnable {
 
-    /// How many tuples that no state of the search has are compared with their images.
-    private static final int MOST = 20_000;
+    /// The maximum number of tuples to check beyond those that the search evaluated.
+    private static final int MAX_EXTRA = 20_000;
 
     private final ClaimEvaluator evaluator;
     private final List<Exchange> exchanges;
-    private final Queue<Asked> asked = new ConcurrentLinkedQueue<>();
-    private final Queue<Asked> images = new ArrayDeque<>();
+    private final Queue<Evaluation> evaluated = new ConcurrentLinkedQueue<>();
+    private final Queue<Evaluation> images = new ArrayDeque<>();
     private final Set<Tuple> known = new HashSet<>();
     private final Set<Tuple> compared = new HashSet<>();
     private int beyond;
@@ -42,11 +42,11 @@ final class TupleLikeness implements Runnable {
         this.exchanges = List.copyOf(exchanges);
     }
 
-    /// Watches the tuples that a claim is asked about, from now on.
+    /// Starts recording the evaluations of a claim.
     static TupleLikeness of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
-        var likeness = new TupleLikeness(evaluator, exchanges);
-        evaluator.onAsked(likeness.asked::add);
-        return likeness;
+        var symmetryCheck = new TupleLikeness(evaluator, exchanges);
+        evaluator.onEvaluation(symmetryCheck.evaluated::add);
+        return symmetryCheck;
     }
 
     @Override
@@ -54,16 +54,16 @@ final class TupleLikeness implements Runnable {
         if (compared.isEmpty()) {
             checkDomains();
         }
-        for (var next = asked.poll(); next != null; next = asked.poll()) {
+        for (var next = evaluated.poll(); next != null; next = evaluated.poll()) {
             compare(next);
         }
-        while (!images.isEmpty() && beyond < MOST) {
+        while (!images.isEmpty() && beyond < MAX_EXTRA) {
             beyond++;
             compare(images.remove());
         }
     }
 
-    /// A value that a parameter takes has an image that it takes.
+    /// Checks that each parameter's domain is closed under the symmetry.
     private void checkDomains() {
         for (var domain : evaluator.domains()) {
             for (var value : domain) {
@@ -72,7 +72,7 @@ final class TupleLikeness implements Runnable {
                     if (!domain.contains(image)) {
                         throw AsymmetryMistake.differs(
                                 evaluator.type().record(),
-                                "a parameter ranges over some interchangeable hosts or values only",
+                                "a parameter ranges over only some of the" + " interchangeable hosts or values",
                                 exchange.words(),
                                 "ranges over " + value,
                                 "does not range over " + image);
@@ -82,14 +82,14 @@ final class TupleLikeness implements Runnable {
         }
     }
 
-    private void compare(Asked each) {
+    private void compare(Evaluation each) {
         if (!compared.add(new Tuple(each.claim(), each.candidates()))) {
             return;
         }
         for (var exchange : exchanges) {
             var image = image(each, exchange);
             if (image.fails() != each.fails()) {
-                throw differs(each, exchange, "%s: %s".formatted(image.claim(), said(image)));
+                throw differs(each, exchange, "%s: %s".formatted(image.claim(), describe(image)));
             }
             if (known.add(new Tuple(image.claim(), image.candidates()))) {
                 images.add(image);
@@ -97,18 +97,18 @@ final class TupleLikeness implements Runnable {
         }
     }
 
-    private Asked image(Asked each, Exchange exchange) {
+    private Evaluation image(Evaluation each, Exchange exchange) {
         var images = exchange.images();
         try {
             var claim = (Claim) images.of(each.claim());
             var candidates = candidates(each.candidates(), images);
-            return new Asked(claim, candidates, evaluator.fails(claim, candidates));
+            return new Evaluation(claim, candidates, evaluator.fails(claim, candidates));
         } catch (MistakeException e) {
             throw differs(each, exchange, e.mistake().what());
         }
     }
 
-    /// Hosts and packets come in their order.
+    /// Permutes the witness candidates and restores their canonical order.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static List<?> candidates(List<?> all, Images images) {
         if (all.isEmpty()) {
@@ -119,16 +119,16 @@ final class TupleLikeness implements Runnable {
                 : ((Packets<?>) images.of(new Packets(all))).all();
     }
 
-    private static String said(Asked each) {
+    private static String describe(Evaluation each) {
         return each.fails() == (each.claim() instanceof Reachable) ? "true" : "false";
     }
 
-    private static MistakeException differs(Asked each, Exchange exchange, String image) {
+    private static MistakeException differs(Evaluation each, Exchange exchange, String image) {
         return AsymmetryMistake.differs(
                 each.claim().getClass(),
                 "a claim treats interchangeable hosts or values differently",
                 exchange.words(),
-                "%s: %s".formatted(each.claim(), said(each)),
+                "%s: %s".formatted(each.claim(), describe(each)),
                 image);
     }
 }

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/// All that another place's view has in it, as one value.
+/// Presents all hosts of a role, or all packets of a type, to a claim as a single collection.
 ///
-/// @param parts where the values are
-/// @param together makes one value of them
-/// @param latest the values of some views that were asked for lately
+/// @param parts the source of the elements
+/// @param together builds the collection
+/// @param latest a cache of recently built collections
 record WholePlace(
         ObservedPart parts, Function<List<?>, Object> together, Map<Integer, Object> latest)
         implements ObservedPart {
 
-    private static final int REMEMBERED = 1 << 10;
+    private static final int CACHE_SIZE = 1 << 10;
 
     WholePlace(ObservedPart parts, Function<List<?>, Object> together) {
         this(parts, together, new ConcurrentHashMap<>());
@@ -31,7 +31,7 @@ record WholePlace(
         if (known != null) {
             return known;
         }
-        if (latest.size() >= REMEMBERED) {
+        if (latest.size() >= CACHE_SIZE) {
             latest.clear();
         }
         var value = together.apply(parts.values(element));
@@ -54,7 +54,7 @@ record WholePlace(
         return parts.madeOf();
     }
 
-    /// Each place is made once, and what it remembers changes.
+    /// Compares by identity, because instances are unique and contain mutable caches.
     @Override
     public boolean equals(Object other) {
         return this == other;

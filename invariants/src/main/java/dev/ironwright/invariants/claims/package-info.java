@@ -1,6 +1,7 @@
-/// Evaluates claims of a model on the states of a search, and remembers their verdicts.
+/// Evaluates a model's claims incrementally during a search, and caches the results.
 ///
-/// Start at [Claims], which the search asks about each new state.
+/// The search calls [Claims] for each new state. A claim is a record whose components are
+/// universally quantified, and a *tuple* is one assignment of values to them.
 @NullMarked
 package dev.ironwright.invariants.claims;
 

@@ -29,23 +29,22 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Makes the same values of the classes of a [ModelCopy].
-///
-/// Each record of the model is a new object. What holds none is handed on as it is.
+/// Converts model values into instances of the instrumented classes of a [ModelCopy]. Every
+/// model record becomes a new object; values that contain none can be shared.
 @SuppressWarnings({"ReferenceEquality", "EnumOrdinal"})
 final class CopiedValues {
 
     private final ModelCopy model;
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
 
-    /// How a record is taken apart and put together.
+    /// The components of a record class and the constructor of its instrumented copy.
     private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
 
     CopiedValues(ModelCopy model) {
         this.model = model;
     }
 
-    /// @throws UnreadableException for a value that may hold some of the model in an unknown way
+    /// @throws UnreadableException if the value has an unsupported type
     Object copy(Object value) {
         return switch (value) {
             case Record it -> record(it);
@@ -67,7 +66,7 @@ final class CopiedValues {
                 || value.getClass().getName().startsWith("java.time.")) {
             return value;
         }
-        throw new UnreadableException("a value of an unknown kind: " + value.getClass());
+        throw new UnreadableException("read tracking does not support values of " + value.getClass());
     }
 
     private Object record(Record value) {
@@ -114,7 +113,7 @@ final class CopiedValues {
         return model.copies(type) ? model.copyOf(type).getEnumConstants()[value.ordinal()] : value;
     }
 
-    /// In the order of the original, whatever hashes say.
+    /// Preserves the original's iteration order, although the copies may hash differently.
     private Object collection(Collection<?> values) {
         var copies = new ArrayList<@Nullable Object>(values.size());
         boolean same = true;
@@ -131,13 +130,13 @@ final class CopiedValues {
             case ImmutableSet<?> _ -> ImmutableSet.copyOf(copies);
             case List<?> _ -> Collections.unmodifiableList(copies);
             case Set<?> _ -> Collections.unmodifiableSet(new LinkedHashSet<>(copies));
-            default -> throw new UnreadableException("an unknown collection: " + values.getClass());
+            default -> throw new UnreadableException("read tracking does not support the collection " + values.getClass());
         };
     }
 
     private Object map(Map<?, ?> values) {
         var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
-        if (isCopied(values, copies)) {
+        if (copyEntries(values, copies)) {
             return values;
         }
         return values instanceof ImmutableMap<?, ?>
@@ -145,8 +144,8 @@ final class CopiedValues {
                 : Collections.unmodifiableMap(copies);
     }
 
-    /// Copies what a map holds; true when all of it is handed on as it is.
-    private boolean isCopied(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
+    /// Copies the entries, and returns true if none needed conversion.
+    private boolean copyEntries(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
         boolean same = true;
         for (var entry : values.entrySet()) {
             var key = copyOrNull(entry.getKey());
@@ -159,7 +158,7 @@ final class CopiedValues {
 
     private Object sorted(SortedMap<?, ?> values) {
         var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
-        if (isCopied(values, copies)) {
+        if (copyEntries(values, copies)) {
             return values;
         }
         var order = order(values.comparator());
@@ -182,7 +181,7 @@ final class CopiedValues {
         return Collections.unmodifiableSortedSet(sorted);
     }
 
-    /// An order that the model wrote compares the originals.
+    /// Accepts only natural order, because a custom comparator expects the original classes.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Comparator<@Nullable Object> order(@Nullable Comparator<?> original) {
         var natural = (Comparator) Comparator.naturalOrder();
@@ -192,6 +191,6 @@ final class CopiedValues {
         if (original.getClass().getName().startsWith("com.google.common.collect.NaturalOrdering")) {
             return (Comparator) original;
         }
-        throw new UnreadableException("an unknown order: " + original.getClass());
+        throw new UnreadableException("read tracking does not support the comparator " + original.getClass());
     }
 }

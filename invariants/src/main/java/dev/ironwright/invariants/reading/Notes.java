@@ -14,31 +14,33 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Notes what is read of some values, each known by a number; told by the classes of a [ModelCopy].
+/// Records the field reads reported by the instrumented classes of a [ModelCopy].
 ///
-/// Records are known by their identity, and each copy is made for one place, so it is clear what was
-/// read. Of what is no record of the model, such as a list, all counts as read.
+/// Records are tracked by identity, so each read maps to a field path within one tracked value.
+/// A value that is not a model record, such as a list, counts as read entirely.
 public final class Notes {
 
     private static final int UNKNOWN = -1;
 
-    private final IdentityHashMap<Object, List<Spot>> spots = new IdentityHashMap<>();
-    private final IdentityHashMap<Object, Twins> twins = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Location>> locations = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Versions> versions = new IdentityHashMap<>();
     private final List<Set<Read>> reads = new ArrayList<>();
     private final Set<Integer> compared = new TreeSet<>();
     private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
     private boolean complete = true;
 
-    /// Where a record is: in the value of this number.
-    private record Spot(int value, Read read) {}
+    /// The location of a nested record: the index of the tracked value and the field path
+    /// within it.
+    private record Location(int value, Read read) {}
 
-    /// A value and what became of it.
-    private record Twins(int value, Object other, boolean equal) {}
+    /// Links the versions of a value before and after a step, and records whether they are
+    /// equal.
+    private record Versions(int value, Object other, boolean equal) {}
 
     Notes() {}
 
-    /// Told before a component is read.
+    /// Called before a record component is read.
     public static void read(@Nullable Object record, String component) {
         var notes = of(record);
         if (record != null && notes != null) {
@@ -46,7 +48,7 @@ public final class Notes {
         }
     }
 
-    /// Told before all of a record is read.
+    /// Called before an operation that reads an entire record.
     public static void allRead(Object record) {
         var notes = of(record);
         if (notes != null) {
@@ -54,9 +56,9 @@ public final class Notes {
         }
     }
 
-    /// Told before two records are compared.
+    /// Called before two records are compared.
     ///
-    /// @return 1 when they are equal, 0 when not, and something negative when that is not known
+    /// @return 1 if they are equal, 0 if they differ, or a negative number if unknown
     public static int compared(Object one, @Nullable Object other) {
         var notes = of(one);
         return notes == null ? UNKNOWN : notes.compare(one, other);
@@ -96,36 +98,34 @@ public final class Notes {
                 : null;
     }
 
-    /// Forgets what was read, but not the values.
+    /// Clears the recorded reads, but keeps tracking the values.
     synchronized void clear() {
-        twins.clear();
+        versions.clear();
         reads.forEach(Set::clear);
         compared.clear();
     }
 
-    /// Forgets the values too.
+    /// Clears the recorded reads and stops tracking all values.
     synchronized void forget() {
         clear();
-        spots.clear();
+        locations.clear();
     }
 
-    /// Watches a value from now on.
-    ///
-    /// @param number what it is known by
+    /// Starts tracking a value under the given index.
     synchronized void watch(int number, Object value) {
         while (reads.size() <= number) {
             reads.add(new HashSet<>());
         }
-        watch(value, new Spot(number, Read.NOTHING));
+        watch(value, new Location(number, Read.NOTHING));
     }
 
-    private void watch(@Nullable Object value, Spot spot) {
+    private void watch(@Nullable Object value, Location location) {
         if (value == null || !isRecord(value)) {
             return;
         }
-        spots.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(spot);
+        locations.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(location);
         for (var field : fields.computeIfAbsent(value.getClass(), Notes::fieldsOf)) {
-            watch(get(field, value), new Spot(spot.value, spot.read.then(field.getName())));
+            watch(get(field, value), new Location(location.value, location.read.then(field.getName())));
         }
     }
 
@@ -150,28 +150,29 @@ public final class Notes {
         return value instanceof Record && value.getClass().getClassLoader() instanceof ModelCopy;
     }
 
-    /// Says that a value became another one: whether they are equal is something that can be read.
+    /// Links the versions of a value before and after a step, so that comparing them does not
+    /// count as reading all their fields.
     ///
-    /// @param number what the first is known by
-    synchronized void twins(int number, Object before, Object after, boolean equal) {
-        twins.put(before, new Twins(number, after, equal));
-        twins.put(after, new Twins(number, before, equal));
+    /// @param number the index of `before`
+    synchronized void linkVersions(int number, Object before, Object after, boolean equal) {
+        versions.put(before, new Versions(number, after, equal));
+        versions.put(after, new Versions(number, before, equal));
     }
 
     private synchronized void add(Object record, String component) {
-        for (var spot : spots.getOrDefault(record, List.of())) {
-            reads.get(spot.value).add(spot.read.then(component));
+        for (var location : locations.getOrDefault(record, List.of())) {
+            reads.get(location.value).add(location.read.then(component));
         }
     }
 
     private synchronized void addAll(Object record) {
-        for (var spot : spots.getOrDefault(record, List.of())) {
-            reads.get(spot.value).add(spot.read.wholly());
+        for (var location : locations.getOrDefault(record, List.of())) {
+            reads.get(location.value).add(location.read.entire());
         }
     }
 
     private synchronized int compare(Object one, @Nullable Object other) {
-        var known = twins.get(one);
+        var known = versions.get(one);
         if (known != null && known.other == other) {
             compared.add(known.value);
             return known.equal ? 1 : 0;
@@ -183,12 +184,12 @@ public final class Notes {
         return UNKNOWN;
     }
 
-    /// What was read of a value so far.
+    /// Returns the reads recorded for a value.
     synchronized Set<Read> readOf(int number) {
         return number < reads.size() ? reads.get(number) : Set.of();
     }
 
-    /// True when a value was compared with what became of it.
+    /// Returns true if the versions of a value before and after a step were compared.
     synchronized boolean wasCompared(int number) {
         return compared.contains(number);
     }

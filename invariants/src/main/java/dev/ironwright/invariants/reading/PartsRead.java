@@ -11,10 +11,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/// What code has read of the values of one place so far: those that agree in it are alike to the code.
+/// An immutable set of the field paths that model code has read. The code cannot distinguish
+/// values that agree on all of these paths.
 public final class PartsRead {
 
-    /// Stands for a component that a value has not.
+    /// Marks a path that does not exist in a value.
     private static final Object ABSENT = new Object();
 
     private final ModelCopy model;
@@ -30,17 +31,17 @@ public final class PartsRead {
                         .toList();
     }
 
-    /// True when all that the other has was read here too.
+    /// Returns true if this set includes all reads of `other`.
     public boolean covers(PartsRead other) {
         return reads.containsAll(other.reads);
     }
 
-    /// This and more.
+    /// Returns the union with additional reads.
     PartsRead and(Set<Read> more) {
         return reads.containsAll(more) ? this : new PartsRead(model, Sets.union(reads, more));
     }
 
-    /// What was read of this value.
+    /// Projects a value onto the paths in this set.
     public List<@Nullable Object> of(Object value) {
         var parts = new ArrayList<@Nullable Object>(reads.size());
         int i = 0;

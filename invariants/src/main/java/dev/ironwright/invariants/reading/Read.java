@@ -1,19 +1,19 @@
 package dev.ironwright.invariants.reading;
 
-/// Something that is read of a value: a component of a component of it.
+/// A read of a possibly nested record component.
 ///
-/// @param path the names of the components, each after a dot
-/// @param all true when all of a record that is there is read, not only which it is
+/// @param path the component names, each preceded by a dot
+/// @param all whether a record at this path was read entirely, rather than only its class
 record Read(String path, boolean all) implements Comparable<Read> {
 
-    /// Which record a value is, and no more.
+    /// A read of only the value's class.
     static final Read NOTHING = new Read("", false);
 
     Read then(String component) {
         return new Read(path + "." + component, false);
     }
 
-    Read wholly() {
+    Read entire() {
         return new Read(path, true);
     }
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// Tells what code of a model reads of the values it is given.
+/// Determines which fields of its arguments model code reads, by running instrumented copies of
+/// the model's classes on copies of the values.
 ///
-/// The code runs in copies of the model's classes, on copies of the values. What that cannot be done
-/// for throws, and then nothing is known.
+/// Methods throw an exception if a class or value cannot be copied. The reads are then unknown.
 public final class Readings {
 
-    /// So many copies are kept for the next time.
-    private static final int MOST = 1 << 13;
+    /// The maximum number of cached copies.
+    private static final int MAX_COPIES = 1 << 13;
 
     private final ModelCopy model;
     private final CopiedValues values;
@@ -25,25 +25,25 @@ public final class Readings {
         values = new CopiedValues(this.model);
     }
 
-    /// The class whose code tells what it reads.
+    /// Returns the instrumented copy of a class.
     public Class<?> copyOf(Class<?> type) {
         return model.copyOf(type);
     }
 
-    /// The same value for that code.
+    /// Converts a value for use by instrumented code, without tracking its reads.
     public Object copy(Object value) {
         return copies.computeIfAbsent(value, values::copy);
     }
 
-    /// The same values for that code.
+    /// Applies [#copy] to each value.
     public List<?> copies(List<?> all) {
         return all.stream().map(this::copy).toList();
     }
 
-    /// Forgets what was read so far.
+    /// Clears the recorded reads before an evaluation.
     public void begin() {
         model.notes.clear();
-        if (copies.size() + watchedCopies > MOST) {
+        if (copies.size() + watchedCopies > MAX_COPIES) {
             copies.clear();
             watched.clear();
             watchedCopies = 0;
@@ -51,9 +51,9 @@ public final class Readings {
         }
     }
 
-    /// A copy of which it is noted from now on what is read.
+    /// Returns a copy whose reads are recorded.
     ///
-    /// @param number what the value is known by, a small one
+    /// @param number a small index that identifies the value
     public Object watch(int number, Object value) {
         while (watched.size() <= number) {
             watched.add(new IdentityHashMap<>());
@@ -69,9 +69,9 @@ public final class Readings {
                         });
     }
 
-    /// Says that one watched copy became the other in a step, perhaps an equal one.
+    /// Declares two tracked copies to be the versions of one value before and after a step.
     public void watchChange(int number, Object before, Object after, boolean equal) {
-        model.notes.twins(number, before, after, equal);
+        model.notes.linkVersions(number, before, after, equal);
     }
 
     /// Returns false if the code has done something whose result the recorded reads do not
@@ -80,17 +80,17 @@ public final class Readings {
         return model.notes.isComplete();
     }
 
-    /// What code has read that was given a value and did not look at it.
+    /// Returns the read set of code that has accessed no fields.
     public PartsRead nothing() {
         return new PartsRead(model, List.of(Read.NOTHING));
     }
 
-    /// What was read of a watched value, now and before.
+    /// Returns the union of `before` and the reads recorded for a value.
     public PartsRead readOf(int number, PartsRead before) {
         return before.and(model.notes.readOf(number));
     }
 
-    /// True when a value was compared with what became of it.
+    /// Returns true if the versions of a value before and after a step were compared.
     public boolean wasCompared(int number) {
         return model.notes.wasCompared(number);
     }

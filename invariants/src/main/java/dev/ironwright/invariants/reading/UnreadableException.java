@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.reading;
 
-/// Nobody can tell what is read of some value.
+/// Thrown when field reads cannot be tracked for a value or class.
 final class UnreadableException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -1,7 +1,8 @@
-/// What code of a model reads of the values that it is given, component by component.
+/// Tracks which record components a claim reads, so that its result can be cached by those
+/// alone.
 ///
-/// Start at [Readings]. A model's classes are loaded a second time, with a note at each place where a
-/// component of a record is read; the model itself runs as it was compiled.
+/// The entry point is [Readings]. It loads a second, instrumented copy of the model's classes
+/// and leaves the originals unchanged.
 @NullMarked
 package dev.ironwright.invariants.reading;
 
