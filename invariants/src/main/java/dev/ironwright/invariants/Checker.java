@@ -18,7 +18,7 @@ import dev.ironwright.protocols.model.Instance;
 ///
 /// ```java
 /// Instance instance = Model.of(Ticket.class).within(new Ticket.Bounds(3));
-/// Report report = Checker.check(instance, Plan.standard(), new Control(), _ -> {});
+/// Report report = Checker.check(instance, Plan.DEFAULT, new Control(), _ -> {});
 /// boolean holds = report.verdict() instanceof Verdict.Holds;
 /// ```
 public final class Checker {

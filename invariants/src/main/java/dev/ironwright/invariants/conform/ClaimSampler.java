@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Asks the claims of states that were followed, now and then: that takes half of the time at most.
+/// Checks invariants on a sample of the states reconstructed from logs, using at most half of
+/// the elapsed time.
 final class ClaimSampler {
 
     /// Tables are new after so many states: they would fill up otherwise.

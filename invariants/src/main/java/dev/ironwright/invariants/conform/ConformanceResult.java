@@ -4,29 +4,29 @@ import dev.ironwright.invariants.StateClaims.Violation;
 
 import java.util.List;
 
-/// What the model says of the steps that running hosts wrote down.
+/// The result of checking the step logs of a running system against its model.
 public sealed interface ConformanceResult {
 
-    /// How much was looked at.
+    /// The coverage of a conformance check.
     ///
-    /// @param steps those that the model can do
-    /// @param asked the states of which the claims were asked
-    /// @param slow the claims that were not asked of the last states, since they took too long
+    /// @param steps the number of logged steps that the model accepted
+    /// @param asked the number of states in which invariants were checked
+    /// @param slow the claims that timed out and were skipped from then on
     record Extent(int hosts, long steps, long asked, List<String> slow) {}
 
     Extent extent();
 
-    /// The model can do all of it, and no claim was false.
+    /// The model allows every logged step, and no sampled state violates a claim.
     record Agrees(Extent extent) implements ConformanceResult {}
 
-    /// A host did what the model does not do.
+    /// A host logged a step that the model does not allow.
     ///
     /// @param place the file and line
-    /// @param way what led there; its last step is what the host did, where it could be read
+    /// @param way the preceding steps, followed by the rejected step if it could be decoded
     record Differs(Extent extent, String place, String what, RecentSteps way)
             implements ConformanceResult {}
 
-    /// The model can do it, and a claim is false after it.
+    /// The model allows the logged steps, but they lead to a state that violates a claim.
     record Violated(Extent extent, String place, Violation violation, RecentSteps way)
             implements ConformanceResult {}
 }

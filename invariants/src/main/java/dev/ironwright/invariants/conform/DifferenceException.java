@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Step;
 
 import java.util.Optional;
 
-/// A step that the model does not do.
+/// Thrown when a logged step is not allowed by the model.
 final class DifferenceException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -13,7 +13,7 @@ final class DifferenceException extends Exception {
     @SuppressWarnings("serial") // never written
     private final Optional<Did> did;
 
-    /// A step and the state that it led to.
+    /// A logged step and the host's state after it.
     record Did(Step.Taken step, Object next) {}
 
     DifferenceException(String what, Optional<Did> did) {

@@ -30,10 +30,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Follows the steps of several hosts through the model, without searching, also while they run.
+/// Merges the step logs of several hosts and replays them in the model, optionally while the
+/// hosts are still running.
 ///
-/// Each host's steps stay in their order, and a packet is received after it was sent; of what is
-/// possible next the earliest by the hosts' clocks comes first.
+/// Each host's steps keep their order, and every receive follows its send. Among eligible
+/// steps, the earliest timestamp goes first.
 public final class Follower {
 
     private final Instance instance;
@@ -53,11 +54,11 @@ public final class Follower {
     /// The place of the last step of which the claims were not asked; empty when they were.
     private String unasked = "";
 
-    /// What a follower remembers.
+    /// Limits on the history that a conformance check retains.
     ///
-    /// @param steps for traces
-    /// @param packets in the network. Once it has forgotten some, nobody notices that a packet was
-    ///     received and not sent, and claims about all packets are not asked any more.
+    /// @param steps the number of recent steps kept for traces
+    /// @param packets the number of in-flight packets kept. Once one is evicted, receives
+    ///   without a send go undetected, and claims over all packets are skipped.
     public record Memory(int steps, int packets) {
 
         /// All packets, and so many steps as a trace has at most.
@@ -109,7 +110,7 @@ public final class Follower {
             case Outcome.OneOf<?>(var several) -> several;
             case Outcome.Skip<?> _, Outcome.Stay<?> _ ->
                     throw new UnreadableLogException(
-                            "a host has no initial state: host=" + instance.hosts().get(host));
+                            "the model defines no initial state for host" + instance.hosts().get(host));
         };
     }
 
@@ -171,7 +172,7 @@ public final class Follower {
 
     private static UnreadableLogException unreadable(String place, RuntimeException cause) {
         return new UnreadableLogException(
-                place + ": the model cannot read this line: " + cause.getMessage());
+                place + ": the log entry does not match the model: " + cause.getMessage());
     }
 
     /// How much was followed by now.
@@ -215,13 +216,13 @@ public final class Follower {
     private void enter(StepFile file) throws IOException {
         var line = file.line();
         if (line == null || !line.has("state")) {
-            throw new UnreadableLogException(file.place() + ": a log begins with a state");
+            throw new UnreadableLogException(file.place() + ": the log does not begin with the host's initial state. Use the complete" + " log file.");
         }
         var name = LoggedValues.host(line.get("host").getAsString());
         int host = instance.indexOf(name);
         if (host < 0) {
             throw new UnreadableLogException(
-                    "%s: the model has no such host: host=%s hosts=%s"
+                    ("%s: the logged host %s is not among the model's hosts %s. Check" + " the model and its bounds.")
                             .formatted(file.place(), name, instance.hosts()));
         }
         var start =
@@ -230,7 +231,7 @@ public final class Follower {
                         .findFirst()
                         .orElseThrow(() ->
                                 new UnreadableLogException(
-                                        "%s: the host does not begin as the model does: state=%s model=%s"
+                                        ("%s: the logged initial state %s differs from" + " the model's, %s. Check the model and its" + " bounds.")
                                                 .formatted(
                                                         file.place(),
                                                         line.get("state"),
@@ -320,7 +321,7 @@ public final class Follower {
                         new ConformanceResult.Differs(
                                 extent(),
                                 course.file.place(),
-                                "a packet was received that nobody sent: " + course.received,
+                                "a packet was received but never sent: " + course.received,
                                 recent()));
     }
 
@@ -378,7 +379,7 @@ public final class Follower {
                         .findFirst();
         if (state.isEmpty()) {
             throw new DifferenceException(
-                    "the host began again in another state than it was in: before=%s"
+                    ("the host restarted in a different state; its state before the" + " restart was %s")
                             .formatted(now.state(course.host)),
                     Optional.empty());
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A host with its log.
+/// One host's step log and the progress of its replay.
 final class HostLog {
 
     final int host;

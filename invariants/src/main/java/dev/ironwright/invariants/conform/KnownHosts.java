@@ -9,11 +9,11 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Objects;
 
-/// The hosts of the model, and others that they have met: clients that are programs, which write no log.
+/// The model's hosts, plus the external clients that appear in their logs.
 ///
-/// @param instance the model with its own hosts
-/// @param whole the same with all
-/// @param others the states of the others: those in which they would begin
+/// @param instance the model instance with only its own hosts
+/// @param whole the instance extended with the external clients
+/// @param others the assumed state of each client, which is the initial state of its role
 record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object> others) {
 
     KnownHosts(Instance instance) {
@@ -34,7 +34,7 @@ record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "the model has no such host: host=" + host));
+                                        "the model has no role for host" + host));
         var state = Follower.starts(instance, instance.indexOf(role)).getFirst().next();
         return new KnownHosts(
                 instance,

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Makes values of the model from what a log holds, see `StepValues` in the runtime.
+/// Decodes model values from the JSON that the runtime's `StepValues` writes to step logs.
 final class LoggedValues {
 
     /// The name of a record's type.
@@ -40,7 +40,7 @@ final class LoggedValues {
 
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
 
-    /// How records of a type are made.
+    /// The cached constructor and components of a record type.
     private record Shape(Constructor<?> constructor, List<Part> parts) {}
 
     private record Part(String name, TypeToken<?> type, boolean added) {}
@@ -97,7 +97,7 @@ final class LoggedValues {
 
     private static IllegalArgumentException unreadable(JsonElement json, Class<?> type) {
         return new IllegalArgumentException(
-                "a log holds no such value: type=%s value=%s"
+                "expected a value of type %s in the log, but found %s"
                         .formatted(type.getSimpleName(), json));
     }
 
@@ -115,7 +115,7 @@ final class LoggedValues {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "no such constant: type=%s value=%s"
+                                "enum %s has no constant named %s"
                                         .formatted(type.getSimpleName(), name)));
     }
 
@@ -181,7 +181,7 @@ final class LoggedValues {
     private static IllegalArgumentException unknown(JsonElement json, Class<?> type, String name) {
         return type.isInterface() && !type.isSealed()
                 ? new IllegalArgumentException(
-                        "the hosts ran a %s that is not in the model; conform --app %s.java follows it"
+                        ("the hosts ran a %s that is not in the model; supply it with" + " conform --app %s.java")
                                 .formatted(type.getSimpleName(), name))
                 : unreadable(json, type);
     }
@@ -189,7 +189,7 @@ final class LoggedValues {
     private static JsonElement present(JsonElement json, String component, String type) {
         if (json == null) {
             throw new IllegalArgumentException(
-                    "a log lacks a component: type=%s component=%s".formatted(type, component));
+                    "the logged %s record lacks the component %s".formatted(type, component));
         }
         return json;
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// The logs of all hosts of one system.
+/// The step logs of all hosts of one run, opened for conformance checking.
 public final class Logs implements Closeable {
 
     private final List<StepFile> files = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class Logs implements Closeable {
         this(files(folder, ending), false);
         if (files.isEmpty()) {
             throw new UnreadableLogException(
-                    "no host has written a log here: folder=%s expected=*%s"
+                    "no step logs found in %s; specify a directory that contains *%s files"
                             .formatted(folder, ending));
         }
     }
@@ -87,7 +87,7 @@ public final class Logs implements Closeable {
                 var one = begins.getFirst().get(key);
                 if (one == null || !one.equals(begins.get(i).get(key))) {
                     throw new UnreadableLogException(
-                            "%s: another system than in %s: %s=%s"
+                            ("%s: this log and %s are from different systems (\"%s\"" + " is %s here). Use the logs of a single run.")
                                     .formatted(
                                             files.get(i).place(),
                                             files.getFirst().place(),

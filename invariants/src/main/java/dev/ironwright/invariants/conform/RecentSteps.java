@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The last steps that were followed: each is a moment of the whole system.
+/// An immutable snapshot of the most recently replayed log steps, from which global states and
+/// traces can be reconstructed.
 public final class RecentSteps {
 
     private final KnownHosts everybody;
@@ -25,9 +26,9 @@ public final class RecentSteps {
     private final List<Past> steps;
     private final long leftOut;
 
-    /// A step of a host, and its state after it.
+    /// A replayed step of a host, and the host's state after it.
     ///
-    /// @param time when the host took it, in milliseconds since 1970
+    /// @param time the host's timestamp, in milliseconds since the epoch
     record Past(int host, Step.Taken step, Object next, long time) {}
 
     /// @param logged the places of the hosts that write a log

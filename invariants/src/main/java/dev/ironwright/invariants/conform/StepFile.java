@@ -14,9 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What one host writes down, line by line.
-///
-/// A truncated line is skipped only at the end of the file or before a restart.
+/// Reads one host's step log, which has one JSON object per line. A truncated line is skipped
+/// only at the end of the file or before a restart.
 final class StepFile implements Closeable {
 
     private static final int AT_ONCE = 1 << 16;
@@ -68,7 +67,7 @@ final class StepFile implements Closeable {
                 throw new UnreadableLogException(damage);
             }
             if (line == null) {
-                damage = place() + ": no line of a log: " + text;
+                damage = place() + ": malformed log entry; expected a JSON object, but found " + text;
                 if (!isTruncated(text)) {
                     throw new UnreadableLogException(damage);
                 }

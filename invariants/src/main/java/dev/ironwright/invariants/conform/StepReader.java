@@ -36,7 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Asks the model for the step that a line tells of.
+/// Decodes a log entry, runs the same action in the model, and compares the resulting state and
+/// packets.
 final class StepReader {
 
     private final Instance instance;
@@ -69,7 +70,7 @@ final class StepReader {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "no action of the model receives this: message=" + name));
+                                        "no action of the model receives the message type" + name));
         var source = LoggedValues.host(letter.get("host").getAsString());
         return new Packet<>(source, self, (Message) values.of(json, TypeToken.of(message)));
     }
@@ -77,7 +78,7 @@ final class StepReader {
     /// The step of the model that does what the line says.
     ///
     /// @param inbox what the host was ever sent
-    /// @throws Difference when the model does something else
+    /// @throws DifferenceException when the model does something else
     Did step(
             int host,
             Object state,
@@ -93,13 +94,13 @@ final class StepReader {
                 switch (outcome) {
                     case Outcome.Skip<?>(var reason) ->
                             throw new DifferenceException(
-                                    "the model does not do this: " + reason,
+                                    "the logged action is disabled in the model: " + reason,
                                     did(self, action, received, List.of(), logged));
                     case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
                     case Outcome.Move<?> move -> List.of(move);
                     case Outcome.OneOf<?>(var several) -> several;
                 };
-        Optional<String> difference = Optional.of("the model has nothing to choose from");
+        Optional<String> difference = Optional.of("the logged action has no possible outcome in the model");
         for (var move : moves) {
             var sent =
                     move.sent().stream()
@@ -149,7 +150,7 @@ final class StepReader {
                                 : HashMultiset.create(letters).equals(HashMultiset.create(sent)));
         return isSame
                 ? Optional.empty()
-                : Optional.of("the model sends %s, the host sent %s".formatted(sent, logged));
+                : Optional.of("the model sends %s, but the host sent %s".formatted(sent, logged));
     }
 
     private boolean says(Message message, JsonObject json) {
@@ -229,7 +230,7 @@ final class StepReader {
                         .action(name)
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "the model has no such action: action=" + name));
+                                        "the model has no action named" + name));
         return construct(type, parameters.asList().iterator());
     }
 
@@ -266,7 +267,7 @@ final class StepReader {
             case ReadInbox each -> each.step(state, inbox(each, host, inbox), at);
             case PairAction _, HostSharedAction _, SharedAction _, ReadHosts _ ->
                     throw new IllegalArgumentException(
-                            "hosts that run share nothing but packets: action=" + action);
+                            "running hosts communicate only by packets, but shared" + " state is accessed by the logged action" + action.getClass().getSimpleName());
         };
     }
 

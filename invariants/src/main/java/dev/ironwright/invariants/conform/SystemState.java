@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A state of the whole system that changes step by step.
+/// The mutable global state that is reconstructed from the hosts' step logs.
 final class SystemState {
 
     private final Instance instance;

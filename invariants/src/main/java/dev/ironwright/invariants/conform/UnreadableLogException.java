@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.conform;
 
-/// The logs are no logs of one system, or not of this model.
+/// Thrown when step logs are missing or malformed, come from different systems, or do not
+/// belong to the model.
 public final class UnreadableLogException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

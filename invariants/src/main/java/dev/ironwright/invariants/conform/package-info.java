@@ -1,4 +1,5 @@
-/// Holds what running hosts wrote down of their steps to the model.
+/// Conformance checking (trace validation): replays the step logs of running hosts in the
+/// model. The entry point is [Logs].
 @NullMarked
 package dev.ironwright.invariants.conform;
 

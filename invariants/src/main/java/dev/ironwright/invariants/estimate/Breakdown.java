@@ -18,11 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/// What a slot's values are made of: the fields of a host or of variables, the types of the packets of
-/// a channel.
+/// Hashes the values of one state-vector slot with each field or message type omitted in turn.
 ///
-/// A state's word is the sum of a word for each slot and id. What is left of a value without one part
-/// has a word, too, so to think a part away is to add a difference.
+/// A state's hash is the sum of its slots' hashes, so omitting a field only adds a precomputed
+/// difference.
 final class Breakdown {
 
     private final Tables tables;
@@ -31,10 +30,10 @@ final class Breakdown {
     private final Map<Object, Integer> words = new HashMap<>();
     private volatile @Nullable Share[] shares = new Share[16];
 
-    /// One value of the slot.
+    /// The hash of one value, and how it changes when each field or message type is omitted.
     ///
-    /// @param parts the places of the parts that it has
-    /// @param differences what to add to the word to think each of them away
+    /// @param parts the indices of the value's fields or message types
+    /// @param differences for each of them, the amount to add to the hash to omit it
     record Share(long word, ImmutableIntArray parts, ImmutableLongArray differences) {}
 
     /// @param places gives each part a place, by its name

@@ -2,8 +2,8 @@ package dev.ironwright.invariants.estimate;
 
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/// Estimates the number of distinct words in little memory, to about two in a hundred (HyperLogLog:
-/// Flajolet, Fusy, Gandouet and Meunier, AofA 2007). For many threads at once.
+/// A thread-safe HyperLogLog sketch, which estimates the number of distinct hashes with an
+/// error of about 2% (Flajolet, Fusy, Gandouet and Meunier, AofA 2007).
 final class HyperLogLog {
 
     private static final int BITS = 12;
@@ -12,12 +12,12 @@ final class HyperLogLog {
 
     private final AtomicIntegerArray registers = new AtomicIntegerArray(REGISTERS);
 
-    /// @param word all its bits as good as thrown
+    /// @param word a uniformly distributed hash
     void add(long word) {
         raise((int) (word >>> 64 - BITS), Long.numberOfLeadingZeros(word << BITS | 1L) + 1);
     }
 
-    /// Adds all that another was told.
+    /// Merges another sketch into this one.
     void addAll(HyperLogLog other) {
         for (int i = 0; i < REGISTERS; i++) {
             raise(i, other.registers.get(i));

@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/// Measures by how much each part of a state multiplies the number of states.
-///
-/// A part is a field of a role's hosts or of the variables, or a type of packets. Thought away, it lets
-/// states be the same that differ in it alone; how many are left is counted for each part.
+/// Estimates the factor by which each field and message type multiplies the number of states,
+/// by counting the states that remain distinct when it is ignored.
 public final class StateCountFactors {
 
     private final Tables tables;

@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// Finds the fields that make a state space infinite: numbers and collections that keep growing.
+/// Heuristically finds the counters and collections that make a state space infinite.
 ///
-/// The sizes of levels do not tell, since levels may dwindle for a while whatever a counter does. So
-/// one execution is followed that raises whatever can be raised. What still grows after that many
-/// steps, and beyond every number in the bounds, has nothing that stops it.
+/// It runs one execution that prefers steps that increase a value, and reports the fields that
+/// keep growing past every configured bound. The sizes of search levels are not a reliable
+/// signal, because they can shrink for a while even when a counter is unbounded.
 public final class UnboundedFields {
 
     private static final int STEPS = 400;

@@ -1,4 +1,5 @@
-/// Measures what makes a protocol's states many: parts that multiply them, and fields that grow for ever.
+/// Diagnoses state-space explosion: measures how much each field contributes to the state
+/// count, and detects fields that grow without bound.
 @NullMarked
 package dev.ironwright.invariants.estimate;
 

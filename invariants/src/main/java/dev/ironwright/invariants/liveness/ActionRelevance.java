@@ -13,8 +13,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// How far each action is from a goal: 0 when it changes what the goal reads, and one more than the
-/// nearest action that needs what it changes or sends.
+/// Ranks actions by their dependency distance from a reachability goal. An action has distance
+/// 0 if it writes data that the goal reads, and `n + 1` if it writes or sends an input of an
+/// action at distance `n`.
 final class ActionRelevance {
 
     private final Instance instance;

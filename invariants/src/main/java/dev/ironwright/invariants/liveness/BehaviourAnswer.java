@@ -4,23 +4,24 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.Claim;
 
-/// What came of a claim about behaviours.
+/// The verdict for one liveness claim.
 public sealed interface BehaviourAnswer {
 
-    /// Every behaviour that the fairness allows does what is claimed.
+    /// Every fair behaviour satisfies the liveness claim.
     record Holds() implements BehaviourAnswer {}
 
-    /// Some behaviour that the fairness allows does not.
+    /// A fair behaviour violates the liveness claim.
     ///
-    /// @param tuple the claim, with what its tuple is at the end of the lasso
+    /// @param tuple the claim's record, instantiated in the state where the lasso's cycle
+    ///   begins
     record Evaded(Claim tuple, Lasso lasso) implements BehaviourAnswer {}
 
-    /// Every fair behaviour does what is claimed, but the chain does not show why.
+    /// The liveness claim holds, but a link of its proof chain is invalid.
     ///
-    /// @param tuple the claim, with what its tuple is in the first state
+    /// @param tuple the claim's record, instantiated in the initial state
     record Broken(Claim tuple, LinkReport link) implements BehaviourAnswer {}
 
-    /// A limit came first.
+    /// A limit was reached before the liveness claim was decided.
     record Undecided(Verdict.Limit limit) implements BehaviourAnswer {}
 
     /// Its name in reports.

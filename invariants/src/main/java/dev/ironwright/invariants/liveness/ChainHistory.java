@@ -4,11 +4,11 @@ import dev.ironwright.protocols.Claim;
 
 import java.util.List;
 
-/// How a behaviour goes along a chain, for one tuple of it.
+/// The progress of a trace through the links of a liveness proof chain.
 ///
-/// @param tuple the chain, with what its tuple is in the first state
-/// @param links the names of its links
-/// @param states where each state of the behaviour is on it
+/// @param tuple the chain's record, instantiated in the first state
+/// @param links the names of the links
+/// @param states the position in the chain of each state of the trace
 public record ChainHistory(Claim tuple, List<String> links, List<ChainPosition> states) {
 
     public ChainHistory {

@@ -1,18 +1,18 @@
 package dev.ironwright.invariants.liveness;
 
-/// Where a state is on a chain, for one tuple of the chain.
+/// The position of a state in a liveness proof chain: outside it, in a link, or at the goal.
 public sealed interface ChainPosition {
 
-    /// In none of its links and not at its end: the chain claims nothing of it.
+    /// The state satisfies neither a link's condition nor the goal of the proof chain.
     record Outside() implements ChainPosition {}
 
-    /// In a link.
+    /// The state satisfies the condition of one link of the proof chain.
     ///
-    /// @param link the place of the link, from 0
-    /// @param name what is true in it
+    /// @param link the zero-based index of the link
+    /// @param name the name of the link
     record InLink(int link, String name, Waiting waiting) implements ChainPosition {}
 
-    /// At its end.
+    /// The state satisfies the goal of the proof chain.
     record Reached() implements ChainPosition {}
 
     /// Its name in reports.

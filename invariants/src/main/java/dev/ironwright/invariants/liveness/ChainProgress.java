@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// In which link of each chain the states of a trace or of a running system are, and what they
-/// wait for there. For one thread.
-///
-/// Nothing is explored: a state is asked by itself.
+/// Determines which link of each liveness proof chain a state satisfies, and which step it is
+/// waiting for. Evaluates individual states, without a search. Not thread-safe.
 public final class ChainProgress {
 
     private final Tables tables;
@@ -28,9 +26,9 @@ public final class ChainProgress {
     private final Waits waits;
     private final List<ClaimType> chains;
 
-    /// A state in a link.
+    /// A proof chain and the link that a state currently satisfies.
     ///
-    /// @param tuple the chain, with what its tuple is in the state
+    /// @param tuple the chain's record, instantiated in that state
     public record Place(Claim tuple, ChainPosition.InLink at) {}
 
     public ChainProgress(Instance instance) {

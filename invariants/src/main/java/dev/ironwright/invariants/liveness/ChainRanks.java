@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// How far along a chain a state is, for one tuple; callers hold the lock of the tables.
+/// Computes a state's rank in a liveness proof chain: the index of the last link whose
+/// condition it satisfies. Callers must hold the lock on the tables.
 final class ChainRanks implements FixedTuple.Asked {
 
     /// In no link, and not at the end.
@@ -18,8 +19,10 @@ final class ChainRanks implements FixedTuple.Asked {
 
     private @Nullable List<Shape> shape;
 
-    /// A link without its state.
-    private record Shape(String name, Link.Helper helper) {}
+    /// The name and helpful step of a proof chain's link, which must be the same in every
+    /// state.
+    private record Shape(String name, Link.Helper helper) {
+@Override public String toString() { return name + " (" + Helpers.text(helper) + ")"; } }
 
     /// The rank plus 1: the place of the last link that the state is in, the number of links
     /// at the end.
@@ -45,10 +48,9 @@ final class ChainRanks implements FixedTuple.Asked {
         } else if (!shape.equals(now)) {
             throw Mistake.malformed(
                     claim.getClass(),
-                    "a chain has the same links in every state: chain=%s links=%s and %s"
+                    "the links of chain %s differ between states: %s and %s"
                             .formatted(claim.getClass().getSimpleName(), shape, now),
-                    "Let names, actions and hosts follow from what is fixed: host ids, values,"
-                            + " bounds. Only whether the state is in a link may change.");
+                    "Derive link names, actions and hosts only from host ids," + " parameters and bounds. Only a link's condition may depend on" + " the state.");
         }
     }
 }

@@ -4,9 +4,10 @@ import dev.ironwright.protocols.Claim;
 
 import java.util.List;
 
-/// What came of a chain for one tuple.
+/// The result of checking each link of a liveness proof chain, for one binding of its
+/// variables.
 ///
-/// @param tuple the claim, with what its tuple is in the first state of all
+/// @param tuple the chain's record, instantiated in the first initial state
 public record ChainReport(Claim tuple, List<LinkReport> links) {
 
     public ChainReport {

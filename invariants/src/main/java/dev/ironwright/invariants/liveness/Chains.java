@@ -10,7 +10,8 @@ import dev.ironwright.protocols.model.ClaimType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks the links of chains, each by the three questions of the rule WF1 over all steps.
+/// Checks each link of a liveness proof chain against the three premises of TLA's WF1 rule, on
+/// all transitions of the state graph.
 final class Chains {
 
     private final StateGraph graph;
@@ -23,7 +24,7 @@ final class Chains {
 
     /// What came of a chain, for each of its tuples.
     ///
-    /// @throws Watch.Cut when a limit is met
+    /// @throws LivenessLimits.Cut if a limit is reached
     List<ChainReport> of(ClaimType type) {
         return new FixedTuples(graph.tables())
                 .of(type, ChainRanks::new).stream().map(this::report).toList();

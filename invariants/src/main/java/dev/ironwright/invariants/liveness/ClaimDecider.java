@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// Decides each claim about behaviours, and says what its verdict rests on.
+/// Decides liveness claims, and reports which fairness assumptions and bounds each verdict
+/// depends on.
 final class ClaimDecider {
 
     /// With more states than this it is not asked what fairness a claim can do without.
@@ -76,7 +77,7 @@ final class ClaimDecider {
         var broken = chains.stream().filter(chain -> !chain.sound()).findFirst();
         if (broken.isEmpty() && !holds) {
             throw new IllegalStateException(
-                    "a chain without a flaw has a lasso: chain=" + type.name());
+                    "found a liveness counterexample although all links are valid in chain" + type.name());
         }
         var answer =
                 holds && broken.isPresent()
@@ -124,9 +125,9 @@ final class ClaimDecider {
         return idle.stream()
                 .map(i ->
                         Helpers.text(fairness.get(i))
-                                + " says nothing: what it is about "
+                                + " has no effect: the step that it covers "
                                 + (unchanging.anyOf(i)
-                                        ? "never changes anything"
+                                        ? "never changes the state"
                                         : "is never enabled"))
                 .toList();
     }

@@ -4,13 +4,14 @@ import dev.ironwright.explorer.Verdict;
 
 import java.util.List;
 
-/// A claim about behaviours, and what came of it.
+/// The verdict and diagnostics for one liveness claim.
 ///
-/// @param claim its name
-/// @param tuples how many it was decided for
-/// @param notes what should make one suspicious, such as that it says nothing
-/// @param unneeded the fairness without any one of which it holds as well
-/// @param chains for a chain, what came of its links for each tuple
+/// @param claim the name of the claim
+/// @param tuples the number of bindings of its quantified variables
+/// @param notes warnings, for example that the claim holds vacuously
+/// @param unneeded the fairness assumptions that can each be removed without violating the
+///   claim
+/// @param chains for a proof chain, the results of its links for each binding
 /// @param truncations the bounds without which the claim might be violated
 public record ClaimResult(
         String claim,

@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Finds the state that comes closest to a goal, and in which least can still happen.
+/// Heuristically selects the reachable state that is closest to an unreachable goal.
 ///
-/// A host or variable has come the farther, the more steps it takes until it is first in its state.
-/// Where nothing that the goal reads ever changes, what counts is how near to the goal the actions
-/// were that happened, and how many of them.
+/// It prefers states in which the variables that the goal reads have values first seen late in
+/// the search. Ties are broken by the relevance and variety of the actions taken, then by
+/// fewest faults and fewest enabled steps.
 final class ClosestState {
 
     private static final Comparator<Rank> BEST =
@@ -39,10 +39,11 @@ final class ClosestState {
     private final int[] distances;
     private final int[] faults;
 
-    /// What speaks for a state.
+    /// The criteria by which states are ranked for closeness to a goal.
     ///
-    /// @param progress how far what the goal reads has come
-    /// @param open how many steps lead on
+    /// @param progress the sum of the depths at which the values that the goal reads first
+    ///   appeared
+    /// @param open the number of outgoing transitions
     private record Rank(int progress, int distance, int kinds, int faults, int open, int state) {}
 
     ClosestState(StateGraph graph, ClaimType goal, ActionRelevance relevance) {
@@ -56,7 +57,7 @@ final class ClosestState {
 
     /// The number of the state.
     ///
-    /// @throws Watch.Cut when a limit is met
+    /// @throws LivenessLimits.Cut if a limit is reached
     int state() {
         var successors = new Successors(graph);
         return IntStream.range(0, graph.size())

@@ -2,14 +2,13 @@ package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.protocols.Packet;
 
-/// A fairness condition: of one action of one host, or of one packet.
+/// A fairness condition for one action of one host, or for the delivery of one packet.
 ///
-/// @param declared the place of what declares it in the setup
-/// @param strong whether it suffices to be enabled again and again
-/// @param subject what is fair: `Take1 of philosopher0`, or a packet
+/// @param declared the index of the fairness declaration in the model's setup
+/// @param strong whether the fairness is strong rather than weak
+/// @param subject a description such as `Take1 of philosopher0`, or a packet
 record Condition(int declared, boolean strong, Object subject) {
 
-    /// For people.
     String label() {
         var fair = strong ? "strongly fair " : "weakly fair ";
         return subject instanceof Packet<?> packet ? "fair delivery of " + packet : fair + subject;

@@ -16,10 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The fairness conditions that a setup declares, and which of them each step serves.
-///
-/// For one thread; conditions are found as steps are met, so that packets need not be known
-/// before.
+/// Maps each transition to the fairness conditions that taking it satisfies. Conditions are
+/// created on demand, so packets need not be known in advance. Not thread-safe.
 final class Conditions {
 
     private static final int[] NONE = new int[0];

@@ -5,10 +5,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/// The states in which a behaviour can be after it came to where an evasion begins and stayed
-/// within.
-///
-/// In the order of the length of a shortest way from an initial state by way of there.
+/// The states that a liveness counterexample can visit after the claim is triggered: those
+/// reachable from [ViolationPattern#from] without leaving [ViolationPattern#within]. They are
+/// ordered by the length of the shortest such path from an initial state.
 final class EvasionStates {
 
     private static final int BEGINS = -1;
@@ -66,7 +65,6 @@ final class EvasionStates {
         }
     }
 
-    /// All of them.
     int[] states() {
         return Arrays.copyOf(order, size);
     }

@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 
-/// Finds where a behaviour can stay for ever although every fairness condition is met.
+/// Finds the strongly connected components that contain a fair infinite behaviour.
 ///
-/// As Emerson and Lei do for strong fairness: a component in which an action is enabled and
-/// never taken is looked at again without the states that enable it. A state alone is a
-/// component, too, since a behaviour may do nothing for ever. For one thread.
+/// Strong fairness is handled as by Emerson and Lei: if an action is enabled in a component but
+/// never taken, the states that enable it are removed and the rest is decomposed again. A
+/// single state also counts as a component, because a behaviour may stutter forever. Not
+/// thread-safe.
 final class FairComponents {
 
     private static final int OUTSIDE = 0;

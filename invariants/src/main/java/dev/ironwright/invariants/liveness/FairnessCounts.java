@@ -4,10 +4,9 @@ import dev.ironwright.invariants.liveness.GraphComponents.IntStack;
 
 import java.util.Arrays;
 
-/// How fairness conditions fare in a set of states: where they are enabled, and which are
-/// served.
-///
-/// Cleared in time that depends on what was noted alone. For one thread.
+/// Counts, for each fairness condition, the states of a component that enable it, and records
+/// whether it is taken there. Clearing takes time proportional to the entries used. Not
+/// thread-safe.
 final class FairnessCounts {
 
     private int[] enabledIn = new int[64];

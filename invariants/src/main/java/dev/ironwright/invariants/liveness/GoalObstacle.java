@@ -5,14 +5,13 @@ import dev.ironwright.explorer.Trace;
 
 import java.util.List;
 
-/// What stands in the way of a goal that no state meets.
+/// An explanation of why a reachability goal is never satisfied.
 ///
-/// @param goal its name
-/// @param trace to a state in which what the goal reads has come farthest
-/// @param steps of the trace those that led on towards the goal, by the place from 0 of the
-///     transition; the last ones alone
-/// @param disabled the next actions towards the goal, and why they do not happen in the last
-///     state; none when no action is in the way, but what the goal itself asks
+/// @param goal the name of the goal
+/// @param trace a path to the state that is closest to the goal
+/// @param steps the zero-based indices of the last transitions that made progress
+/// @param disabled the actions needed next, and why they are disabled in the last state; empty
+///   if no disabled action explains the failure
 public record GoalObstacle(String goal, Trace trace, List<Integer> steps, List<Disabled> disabled) {
 
     public GoalObstacle {

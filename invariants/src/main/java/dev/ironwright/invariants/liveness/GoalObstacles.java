@@ -17,10 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Explains why goals are not reached.
-///
-/// It goes to a state in which what the goal reads has come farthest, and asks there, from the goal
-/// backwards, for the actions that could lead on and do not happen.
+/// Explains unreachable goals: finds the state closest to each goal, and lists the relevant
+/// actions that are disabled there.
 public final class GoalObstacles {
 
     /// The states among which the farthest is looked for.
@@ -96,7 +94,7 @@ public final class GoalObstacles {
                 } else if (!monitor.admits(next)) {
                     add(
                             rows[r].event(t).step(),
-                            "is enabled, but leads out of what a constraint allows",
+                            "is enabled, but a constraint prunes the next state",
                             hindered);
                 }
             }

@@ -2,13 +2,11 @@ package dev.ironwright.invariants.liveness;
 
 import java.util.Arrays;
 
-/// Strongly connected components of part of the graph, by Tarjan's algorithm without
-/// recursion.
-///
-/// States belong to groups; only steps within a group count. For one thread.
+/// Computes strongly connected components with an iterative version of Tarjan's algorithm. The
+/// caller partitions the states, and edges between partitions are ignored. Not thread-safe.
 final class GraphComponents {
 
-    /// Told of each component.
+    /// Receives each strongly connected component.
     @FunctionalInterface
     interface Visitor {
 
@@ -104,7 +102,7 @@ final class GraphComponents {
         }
     }
 
-    /// Numbers that are put down and taken up again.
+    /// A growable stack of `int` values.
     static final class IntStack {
 
         private int[] all = new int[64];

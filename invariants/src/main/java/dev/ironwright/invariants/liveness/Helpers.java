@@ -13,7 +13,8 @@ import dev.ironwright.protocols.model.Records;
 import java.util.List;
 import java.util.Optional;
 
-/// Which steps are a helper's, and what makes them be taken.
+/// Matches transitions and fairness declarations to the helpful step of a liveness proof: the
+/// step that must make progress under the WF1 rule.
 final class Helpers {
 
     private Helpers() {}
@@ -41,7 +42,7 @@ final class Helpers {
                             + host.map(HostId::toString).map(" of "::concat).orElse("");
             case Helper.Deliver(var packet) -> "delivery of " + packet;
             case Helper.Pass(var ticks, var clock) ->
-                    "%d ticks of %s at most".formatted(ticks, clock);
+                    "at most %d ticks of %s".formatted(ticks, clock);
         };
     }
 
@@ -54,7 +55,7 @@ final class Helpers {
                             ? Optional.of("its step reads a clock")
                             : Optional.empty();
             case Helper.Deliver _ -> Optional.empty();
-            case Helper.Pass _ -> Optional.of("time leads on");
+            case Helper.Pass _ -> Optional.of("it waits for clock ticks");
         };
     }
 
@@ -106,7 +107,7 @@ final class Helpers {
             case Fairness.Strong(var type) -> "strong fairness of " + type.getSimpleName();
             case Fairness.OneOf some ->
                     (some.strong() ? "strong" : "weak") + " fairness of " + names(some);
-            case Fairness.RoundRobin _ -> "the round robin of its host";
+            case Fairness.RoundRobin _ -> "round-robin scheduling";
             case Fairness.Delivery _ -> "fair delivery";
             case Fairness.Clocks _ -> "fair clocks";
             case Fairness.Restart _ -> "fair restart";

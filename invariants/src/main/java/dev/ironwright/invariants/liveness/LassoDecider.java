@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// Decides claims about behaviours on the graph of all states.
+/// Decides a liveness claim by searching the complete state graph for a fair lasso, in parallel
+/// for each binding of the claim's variables.
 final class LassoDecider {
 
     private static final int FROM = 1;
@@ -39,7 +40,7 @@ final class LassoDecider {
     /// Decides a claim.
     ///
     /// @param fairness what is taken for granted
-    /// @throws Watch.Cut when a limit is met
+    /// @throws LivenessLimits.Cut if a limit is reached
     ClaimResult decide(ClaimType type, List<Fairness> fairness) {
         var all = tuples.of(type, () -> LassoDecider::ask);
         var notes = new ArrayList<String>();
@@ -60,9 +61,9 @@ final class LassoDecider {
             }
         }
         if (all.isEmpty()) {
-            notes.add("was decided of nothing: there is nothing that it ranges over");
+            notes.add("holds vacuously: it quantifies over an empty set");
         } else if (!begins) {
-            notes.add("is true at once wherever it begins, or it begins nowhere");
+            notes.add("holds trivially: its premise is never true while its conclusion is false");
         }
         return new ClaimResult(type.name(), new BehaviourAnswer.Holds(), all.size(), notes);
     }
@@ -81,9 +82,9 @@ final class LassoDecider {
                 : new BitSet();
     }
 
-    /// What came of the search for a behaviour that evades one tuple.
+    /// The result of the lasso search for one binding of a claim's variables.
     ///
-    /// @param begins true when there is something that could be evaded
+    /// @param begins whether the claim has a pending obligation in any state
     private record Search(FixedTuple tuple, boolean begins, Optional<LassoSearch.Found> lasso) {}
 
     private Search search(ClaimType type, FixedTuple tuple, List<Fairness> fairness) {

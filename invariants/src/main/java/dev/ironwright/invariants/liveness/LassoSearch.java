@@ -6,7 +6,7 @@ import dev.ironwright.protocols.Fairness;
 import java.util.List;
 import java.util.Optional;
 
-/// Looks for a fair behaviour that evades a claim.
+/// Searches for a liveness counterexample: a path from an initial state to a fair cycle.
 final class LassoSearch {
 
     private final StateGraph graph;
@@ -20,12 +20,12 @@ final class LassoSearch {
         conditions = new Conditions(fairness);
     }
 
-    /// A lasso and the number of the state in which its loop begins.
+    /// A liveness counterexample and the index of the state in which its cycle begins.
     record Found(Lasso lasso, int state) {}
 
     /// A lasso with a shortest stem, when there is one.
     ///
-    /// @throws Watch.Cut when a limit is met
+    /// @throws LivenessLimits.Cut if a limit is reached
     Optional<Found> find(ViolationPattern violationPattern) {
         if (violationPattern.from().isEmpty()) {
             return Optional.empty();

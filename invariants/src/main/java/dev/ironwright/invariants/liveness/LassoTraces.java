@@ -14,7 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Shows behaviours as values. For one thread.
+/// Converts paths in the state graph into traces and lassos, and records how a cycle satisfies
+/// each fairness condition. Not thread-safe.
 final class LassoTraces {
 
     private final StateGraph graph;
@@ -61,7 +62,7 @@ final class LassoTraces {
                 return new NumberedStep(from, successors.event(s), to);
             }
         }
-        throw new IllegalStateException("no step leads there: from=%d to=%d".formatted(from, to));
+        throw new IllegalStateException("the state graph has no transition from state %d to state %d".formatted(from, to));
     }
 
     private List<Duty> duties(int state, int begin, List<NumberedStep> loop) {

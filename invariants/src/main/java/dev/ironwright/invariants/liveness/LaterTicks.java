@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Samples the time after the clocks' last tick, to find out whether a result depends on it.
+/// Samples clock values beyond the model's clock bound, to detect liveness verdicts that depend
+/// on that bound.
 final class LaterTicks {
 
     private static final int CONSECUTIVE = 128;

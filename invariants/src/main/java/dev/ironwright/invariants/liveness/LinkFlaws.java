@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Finds what is wrong with the links of a chain for one tuple; of each kind what is nearest.
+/// Finds the proof obligations that a link of a liveness proof chain violates, with the
+/// shallowest counterexample for each.
 final class LinkFlaws {
 
     private final StateGraph graph;
@@ -35,9 +36,10 @@ final class LinkFlaws {
         shown = new LassoTraces(graph, new Successors(graph), new Conditions(fairness));
     }
 
-    /// How many states are in a link, and what is wrong with it.
+    /// The number of states that satisfy a proof chain's link, and the link's failed
+    /// obligations.
     ///
-    /// @param timing why it needs that time goes on, and for how long
+    /// @param timing how the link depends on clocks, if it does
     record Found(int states, Optional<String> timing, List<Flaw> flaws) {}
 
     Found of(int link, Helper helper) {
@@ -85,11 +87,11 @@ final class LinkFlaws {
     private void look(NumberedStep edge, int link, boolean helps) {
         int rank = ranks[edge.to()];
         if (rank == ChainRanks.NOWHERE) {
-            add(Kind.GAP, "a step leads to a state that is in no link", edge);
+            add(Kind.GAP, "a step leads to a state that satisfies neither a link nor the goal", edge);
         } else if (rank < link) {
             add(Kind.BACK, "a step leads back to link “" + names.get(rank) + "”", edge);
         } else if (helps && rank == link) {
-            add(Kind.NO_HELP, "its helpful step leads no further", edge);
+            add(Kind.NO_HELP, "its helpful step does not advance to a later link", edge);
         }
     }
 
@@ -108,7 +110,7 @@ final class LinkFlaws {
     private void judge(BitSet waiting, Helper helper, int example) {
         var declared = Helpers.fairness(helper, fairness);
         if (declared.isEmpty()) {
-            add(Kind.UNFAIR, "nothing says that its helpful step is ever taken", example);
+            add(Kind.UNFAIR, "no fairness assumption covers its helpful step", example);
         } else if (!Helpers.isStrong(declared.get())) {
             waiting.stream()
                     .limit(1)
@@ -123,8 +125,8 @@ final class LinkFlaws {
         successors.unchanging(
                 state, event -> idle.compareAndSet(false, Helpers.isBy(helper, event)));
         return idle.get()
-                ? "its helpful step changes nothing there"
-                : "its helpful step is not enabled there";
+                ? "its helpful step leaves the state unchanged"
+                : "its helpful step is disabled in a state of the link";
     }
 
     private Optional<String> timed(int link, Pass pass) {
@@ -132,12 +134,12 @@ final class LinkFlaws {
         longest.filter(span -> span.ticks() > pass.ticks())
                 .ifPresent(span -> {
                     var trace = shown.trace(span.way(), List.of(span.last()));
-                    var what = ticks(span.ticks()) + " pass until it is left";
+                    var what = ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
                     flaws.put(Kind.LATE, new Flaw(Kind.LATE, what, trace, Optional.empty()));
                 });
         return Helpers.timing(pass)
                 .map(why ->
-                        longest.map(it -> "%s, after %s at most".formatted(why, ticks(it.ticks())))
+                        longest.map(it -> "%s (at most %s)".formatted(why, ticks(it.ticks())))
                                 .orElse(why));
     }
 

@@ -6,14 +6,14 @@ import dev.ironwright.explorer.Trace;
 import java.util.List;
 import java.util.Optional;
 
-/// What came of a link of a chain.
+/// The result of checking one link of a liveness proof chain.
 ///
-/// @param name what is true in it
-/// @param helper the step that helps, such as `Grant of host0`
-/// @param fairness by what that step is sure to be taken; empty when nothing says that it is
-/// @param timing why it needs that time goes on, and for how long; empty when it does not
-/// @param states how many states are in it
-/// @param flaws what is wrong with it; nothing when it leads on for sure
+/// @param name the name of the link
+/// @param helper the step that must make progress, such as `Grant of host0`
+/// @param fairness the fairness assumption that covers that step, if any
+/// @param timing how the link depends on clocks, if it does
+/// @param states the number of states that satisfy the link's condition
+/// @param flaws the failed proof obligations; empty if the link is valid
 public record LinkReport(
         String name,
         String helper,
@@ -26,14 +26,14 @@ public record LinkReport(
         flaws = List.copyOf(flaws);
     }
 
-    /// Something that is wrong with a link.
+    /// A failed obligation of a liveness proof, with its counterexample.
     ///
-    /// @param what it in words
-    /// @param trace to where it shows
-    /// @param lasso the behaviour that stays in the link for ever, when that is it
+    /// @param what a description of the failure
+    /// @param trace a path to the failure
+    /// @param lasso the behaviour that never leaves the link, if the failure is starvation
     public record Flaw(Kind kind, String what, Trace trace, Optional<Lasso> lasso) {}
 
-    /// The ways in which a link can be wrong.
+    /// The reasons why a link of a liveness proof chain can be invalid.
     public enum Kind {
         /// A step from it leads back to an earlier link.
         BACK,

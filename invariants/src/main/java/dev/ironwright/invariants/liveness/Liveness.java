@@ -20,11 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks a protocol, and what its claims say of behaviours. Start here.
+/// Checks both the safety and the liveness claims of a protocol.
 ///
-/// States and steps come first. When every state was explored and nothing is wrong with any,
-/// the graph is explored once more, without reduction, and claims about behaviours are decided
-/// on it.
+/// Safety is checked first. If that search completes without a violation, or the plan continues
+/// past violations, the unreduced state graph is built and searched for fair cycles.
 public final class Liveness {
 
     private Liveness() {}

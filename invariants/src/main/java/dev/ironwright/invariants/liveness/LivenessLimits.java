@@ -7,7 +7,7 @@ import dev.ironwright.explorer.search.MemoryLimit;
 
 import java.util.Optional;
 
-/// Checks the limits of time and memory, and the request to stop.
+/// Enforces cancellation and the state, time and memory limits during liveness checking.
 final class LivenessLimits {
 
     private final Plan plan;
@@ -21,7 +21,7 @@ final class LivenessLimits {
         memory = new MemoryLimit(plan.storage().memory());
     }
 
-    /// Thrown when a limit was met before something was decided.
+    /// Thrown to abort liveness checking when a limit is reached.
     static final class Cut extends RuntimeException {
 
         private static final long serialVersionUID = 1;

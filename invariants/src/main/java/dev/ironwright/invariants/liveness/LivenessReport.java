@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A check with what came of the claims about behaviours.
+/// The combined result of safety and liveness checking.
 ///
-/// @param report whose verdict speaks of those claims, too
-/// @param claims in the order of their names; none when the check found something else before
-/// @param idle the fairness that says nothing, because what it is about is never enabled or changes
-///     nothing
-/// @param obstacles what stands in the way of each goal that no state meets
-/// @param broken the claims that are false at the end of the counterexample, by name
+/// @param report the search report, whose verdict also covers liveness
+/// @param claims the liveness results in name order; empty if liveness was not checked
+/// @param idle warnings about fairness assumptions whose steps are never enabled or always
+///   stutter
+/// @param obstacles an explanation for each unreachable goal
+/// @param broken the names of the claims violated at the end of the counterexample
 public record LivenessReport(
         Report report,
         List<ClaimResult> claims,

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds a short loop within a fair component that meets every fairness condition.
+/// Constructs a short fair cycle within a fair strongly connected component.
 ///
-/// It asks for no more than it must: a condition that the loop so far does not meet is served
-/// by the nearest step or state that does, and so on until all are met. For one thread.
+/// The cycle is extended greedily to the nearest step or state that satisfies an unmet fairness
+/// condition, until all are met. Not thread-safe.
 final class Loops {
 
     private final Successors successors;
@@ -26,7 +26,8 @@ final class Loops {
         this.visiting = visiting;
     }
 
-    /// What is still to be done on the loop.
+    /// The fairness conditions that a cycle must still satisfy, and whether it must still visit
+    /// a violating state.
     private record Wanted(BitSet conditions, boolean visit) {
 
         boolean nothing() {
@@ -78,7 +79,7 @@ final class Loops {
         return way(at, edge -> !after(edge, wanted).equals(wanted));
     }
 
-    /// Told whether an edge is wanted.
+    /// A predicate that selects the last edge of a path search.
     @FunctionalInterface
     private interface Goal {
         boolean met(NumberedStep edge);
@@ -100,7 +101,7 @@ final class Loops {
                 }
             }
         }
-        throw new IllegalStateException("a fair component has no such step: state=" + from);
+        throw new IllegalStateException("cannot complete a fair cycle from state" + from);
     }
 
     private static List<NumberedStep> wayTo(

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The states that steps lead to from some states of a graph which does not have them yet. For one thread,
-/// while nobody adds to the graph.
+/// Collects the successors of a range of states that are not yet in the state graph. Each
+/// instance is used by one thread, while the graph is not being modified.
 final class NewStates {
 
     private final StateGraph graph;
@@ -18,9 +18,9 @@ final class NewStates {
     private final StateNumbers known = new StateNumbers();
     private final List<Found> all = new ArrayList<>();
 
-    /// A state, in the order in which they are met.
+    /// A newly discovered state and its fingerprint.
     ///
-    /// @param parent the state from which it was reached first
+    /// @param parent the index of the state from which it was first reached
     @SuppressWarnings("ArrayRecordComponent")
     record Found(long fingerprint, int[] state, int parent) {}
 

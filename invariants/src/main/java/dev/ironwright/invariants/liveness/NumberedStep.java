@@ -2,5 +2,5 @@ package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.rows.Event;
 
-/// A step between two numbered states.
+/// An edge of the state graph, with its source and target given as state indices.
 record NumberedStep(int from, Event event, int to) {}

@@ -17,7 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What led to the last state of a trace, and what could have led on towards a goal.
+/// Selects the steps of a trace, and the disabled actions at its end, that best explain why a
+/// goal is unreachable.
 final class Past {
 
     /// How many steps are told.

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/// Every reachable state, packed and numbered in the order in which a breadth-first search
-/// finds it.
+/// The reachable states, stored in packed form and indexed in breadth-first order, for liveness
+/// checking.
 ///
-/// Edges are not kept: the tables give them again, and a state is found by its fingerprint.
-/// Two states with equal fingerprints count as one, as everywhere.
+/// Edges are recomputed on demand from the transition tables. States are looked up by
+/// fingerprint, so states with equal fingerprints are treated as one.
 final class StateGraph {
 
     private static final int NO_STATE = -1;
@@ -109,7 +109,7 @@ final class StateGraph {
             }
             firsts[chunks.size() - 1] = number;
             if (!chunks.getLast().add(fingerprint, 0, state, slots)) {
-                throw new IllegalStateException("a state does not fit a layout made for it");
+                throw new IllegalStateException("a state does not fit the packed layout that was widened for it");
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.liveness;
 
-/// A hash table from fingerprints to the numbers of states: open addressing over two arrays.
+/// An open-addressing hash table from state fingerprints to state indices.
 final class StateNumbers {
 
     static final int ABSENT = -1;

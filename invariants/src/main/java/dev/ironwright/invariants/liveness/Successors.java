@@ -7,7 +7,7 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// The steps of one state at a time, those that change nothing left out. For one thread.
+/// A reusable buffer of the non-stuttering transitions of one state. Not thread-safe.
 final class Successors {
 
     private static final int OFTEN = (1 << 14) - 1;
@@ -30,7 +30,7 @@ final class Successors {
 
     /// Finds the steps of a state; their number.
     ///
-    /// @throws Watch.Cut when a limit is met
+    /// @throws LivenessLimits.Cut if a limit is reached
     int of(int number) {
         if ((++asked & OFTEN) == 0) {
             graph.watch().proceed();

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// How often a clock ticks from when a behaviour comes into a link until it leaves it, at most.
+/// Computes the maximum number of clock ticks that a behaviour can spend in one link of a
+/// liveness proof chain.
 final class TickBounds {
 
     private static final int OUTSIDE = -1;
@@ -29,9 +30,9 @@ final class TickBounds {
         ticks = IntStream.range(0, ranks.length).map(state -> tick(state, clock)).toArray();
     }
 
-    /// The time that a behaviour spends in a link.
+    /// The number of ticks spent in a link of a proof chain, with a path that demonstrates it.
     ///
-    /// @param way from an initial state to where it is late, and `last` the step on from there
+    /// @param way the states from an initial state to the source of the step `last`
     record Span(int ticks, List<Integer> way, NumberedStep last) {}
 
     private int tick(int state, HostId clock) {

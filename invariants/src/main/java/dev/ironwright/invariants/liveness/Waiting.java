@@ -3,12 +3,12 @@ package dev.ironwright.invariants.liveness;
 import java.util.List;
 import java.util.Optional;
 
-/// The step that a state in a link of a chain waits for.
+/// The status, in one state, of the step that a liveness proof relies on for progress.
 ///
-/// @param step the step that leads on, such as `Grant of host0`
-/// @param fairness by what it is sure to be taken; empty when nothing says that it is
-/// @param enabled whether it can be taken in the state, and changes something
-/// @param reasons why it cannot be taken, when it cannot
+/// @param step a description such as `Grant of host0`
+/// @param fairness the fairness assumption that covers the step, if any
+/// @param enabled whether the step is enabled and changes the state
+/// @param reasons why the step is disabled, if it is
 public record Waiting(
         String step, Optional<String> fairness, boolean enabled, List<String> reasons) {
 

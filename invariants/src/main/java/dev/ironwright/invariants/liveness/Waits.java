@@ -10,7 +10,8 @@ import dev.ironwright.protocols.Link.Helper;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells of a state what the step that should help in it is like there. For one thread.
+/// Determines whether the step that a liveness proof relies on is enabled in a state, and if
+/// not, why. Not thread-safe.
 final class Waits {
 
     private final Tables tables;
@@ -69,9 +70,9 @@ final class Waits {
 
     private static String otherwise(Helper helper) {
         return switch (helper) {
-            case Helper.Act _ -> "it would change nothing";
-            case Helper.Deliver _ -> "it is not there to be received, or would change nothing";
-            case Helper.Pass _ -> "the clock is at its end, or too far ahead of another";
+            case Helper.Act _ -> "the step would not change the state";
+            case Helper.Deliver _ -> "the packet is not deliverable, or receiving it would not change the state";
+            case Helper.Pass _ -> "the clock has reached its last tick or its maximum skew";
         };
     }
 }

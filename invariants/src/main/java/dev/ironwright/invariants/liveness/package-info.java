@@ -1,5 +1,5 @@
-/// What must happen sooner or later: fair components of the explored graph, lassos, and WF1
-/// chains; and why what could happen never does.
+/// Liveness checking: fair-cycle detection, lasso counterexamples and WF1 proof chains. Also
+/// explains unreachable goals. The entry point is [Liveness].
 @NullMarked
 package dev.ironwright.invariants.liveness;
 

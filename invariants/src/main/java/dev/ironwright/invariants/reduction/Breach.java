@@ -2,19 +2,19 @@ package dev.ironwright.invariants.reduction;
 
 import java.util.Locale;
 
-/// The two events that make a log irreducible: they keep its steps from being treated as atomic.
+/// Two events of an I/O log whose order prevents its steps from being treated as atomic.
 ///
-/// @param place of the first in the log, from 0
-/// @param otherPlace of the second
+/// @param place the zero-based index of the first event
+/// @param otherPlace the index of the second event
 public record Breach(Rule rule, IoEvent first, int place, IoEvent second, int otherPlace) {
 
-    /// What a log has to obey.
+    /// The rules that an I/O log must obey to be reducible to atomic steps.
     public enum Rule {
         RECEIVES_THEN_CLOCK_THEN_SENDS(
-                "a step receives, then looks at the time at most once, then sends"),
-        ONE_STEP_AFTER_THE_OTHER("a host ends a step before it begins the next"),
-        SENT_BEFORE_RECEIVED("a packet is sent before it is received"),
-        OWN_PACKETS("a host sends from itself and receives what is for it");
+                "a step must receive first, then read the clock at most once, then send"),
+        ONE_STEP_AFTER_THE_OTHER("a host must finish a step before it begins the next"),
+        SENT_BEFORE_RECEIVED("a packet must be sent before it is received"),
+        OWN_PACKETS("a host must be the source of the packets it sends and the destination of" + " those it receives");
 
         private final String words;
 

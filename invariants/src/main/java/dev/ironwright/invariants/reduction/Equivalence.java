@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Lets a model take the atomic steps that a log of one of its traces was reduced to.
+/// Validates a [Reduction] by replaying the reordered atomic steps in the model. Every host
+/// must pass through the same states as in the original trace.
 public final class Equivalence {
 
     private final Stepper stepper;

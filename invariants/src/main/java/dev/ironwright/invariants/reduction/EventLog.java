@@ -5,9 +5,10 @@ import dev.ironwright.invariants.reduction.IoEvent.Parcel;
 import java.util.List;
 import java.util.Set;
 
-/// What hosts did one after the other, event by event, the steps of one between those of others.
+/// A totally ordered log of sends, receives and clock reads, in which the steps of different
+/// hosts may overlap.
 ///
-/// @param initially packets that are in the network from the beginning
+/// @param initially the packets in flight in the initial state
 public record EventLog(Set<Parcel> initially, List<IoEvent> events) {
 
     public EventLog {

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The steps of a trace as single receives and sends, in an order in which they could also happen.
+/// Splits the atomic steps of a trace into sends and receives, and interleaves them randomly.
 ///
-/// What a host does keeps its order, and so does a packet's send before its receive; everything else
-/// is drawn at random. Packets that the network lost were never received.
+/// Each host's events keep their order, and every send precedes its receive. Lost packets have
+/// no receive event.
 public final class Interleaving {
 
     private final boolean consumes;
@@ -59,10 +59,10 @@ public final class Interleaving {
             case Step.Taken taken -> Reducibility.of(taken.action().getClass()).refusal();
             case Step.Shared(var action) -> Reducibility.of(action.getClass()).refusal();
             case Step.Drop _ when network.ordered() ->
-                    Optional.of("a loss in an ordered network is no host's, and others see it");
+                    Optional.of("packet loss on an ordered network cannot be expressed as a" + " host's send or receive");
             case Step.Drop _ -> Optional.empty();
             case Step.Environmental other ->
-                    Optional.of("no host receives or sends here: " + other.words());
+                    Optional.of("a fault or clock tick cannot be expressed as a send or receive: " + other.words());
         };
     }
 
@@ -73,7 +73,7 @@ public final class Interleaving {
         refusal(trace, network)
                 .ifPresent(why -> {
                     throw new IllegalArgumentException(
-                            "a trace of hosts that send and receive: " + why);
+                            "cannot split the trace into sends and receives: " + why);
                 });
         var interleaving = new Interleaving(trace, network);
         return new EventLog(interleaving.initially.keySet(), interleaving.order(dice));

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.reduction;
 
-/// One thing that a host does with the world outside, as a part of one of its steps.
+/// A network or clock operation that a host performs as part of a step.
 public sealed interface IoEvent {
 
     /// The host, by name.
@@ -9,7 +9,7 @@ public sealed interface IoEvent {
     /// The number of its step, which grows.
     int step();
 
-    /// A packet as a log tells it.
+    /// A packet in an I/O log, with its source, destination and message as text.
     record Parcel(String source, String destination, String message) {
         @Override
         public String toString() {
@@ -17,16 +17,16 @@ public sealed interface IoEvent {
         }
     }
 
-    /// It takes a packet from the network.
+    /// A host receives a packet.
     record Received(String host, int step, Parcel packet) implements IoEvent {}
 
-    /// It asks for a packet, without waiting, and there is none: that depends on the time.
+    /// A non-blocking receive returns no packet. Like a clock read, this depends on timing.
     record FoundNothing(String host, int step) implements IoEvent {}
 
-    /// It reads its clock.
+    /// A host reads its clock.
     record ReadClock(String host, int step) implements IoEvent {}
 
-    /// It gives a packet to the network.
+    /// A host sends a packet.
     record Sent(String host, int step, Parcel packet) implements IoEvent {}
 
     /// True of what may be done later without anybody noticing.

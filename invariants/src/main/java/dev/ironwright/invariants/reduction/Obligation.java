@@ -13,13 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What makes host steps atomic: each receives, then looks at the time at most once, then sends.
+/// Checks IronFleet's reduction-enabling obligation on an I/O log: each step receives, then
+/// performs at most one time-dependent operation, then sends.
 ///
-/// Of two events of a step that follow each other, the first is a receive or the second is a send.
-/// A packet from a host that the log says nothing of needs no send in it.
+/// Equivalently, for consecutive events of a step, the first is a receive or the second is a
+/// send. A packet from a host that is absent from the log needs no matching send.
 ///
-/// Source: Hawblitzel et al., "IronFleet: Proving Practical Distributed Systems Correct", SOSP
-/// 2015, section 3.6; the rule for neighbouring events is that of its framework.
+/// See Hawblitzel et al., "IronFleet: Proving Practical Distributed Systems Correct", SOSP
+/// 2015, section 3.6. The rule for consecutive events is that of the IronFleet framework.
 public final class Obligation {
 
     private final EventLog log;

@@ -9,17 +9,17 @@ import dev.ironwright.protocols.SharedAction;
 
 import java.util.Optional;
 
-/// Checks whether the steps of an action may be treated as atomic: each must receive first and send
-/// last.
+/// Classifies an action by how it communicates, which determines whether an implementation's
+/// sends and receives can be treated as one atomic step.
 public enum Reducibility {
     SENDS("sends", ""),
     RECEIVES_THEN_SENDS("receives, then sends", ""),
     READS_AN_INBOX(
-            "looks at all that was sent to it",
-            "an inbox is all that was sent until then, which no single receives tell"),
+            "reads its entire inbox",
+            "reading an entire inbox cannot be expressed as individual receives"),
     ACTS_WITH_ANOTHER_HOST(
-            "moves two hosts at once", "two hosts that act together send no packets"),
-    READS_SHARED_VARIABLES("reads and writes shared variables", "shared variables are no packets");
+            "updates two hosts at once", "a joint step of two hosts cannot be expressed as sends and receives"),
+    READS_SHARED_VARIABLES("reads and writes shared variables", "access to shared variables cannot be expressed as sends and receives");
 
     private final String words;
     private final String why;

@@ -3,12 +3,12 @@ package dev.ironwright.invariants.reduction;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Moves the events of a log past each other until each step is in one piece.
+/// Reorders an I/O log so that the events of each step are contiguous (Lipton reduction).
 ///
-/// A step happens where it looks at the time, or else where it receives last, or else where it sends
-/// first. Its receives move right to there: what others do in between cannot take away a packet that
-/// is for it. Its sends move left to there: nobody is kept from anything by a packet that comes
-/// earlier. The events of a host, and a send and its receive, never change places.
+/// A step takes effect at its clock read, otherwise at its last receive, otherwise at its first
+/// send. Receives move right to that point, because no other host can take their packets. Sends
+/// move left, because an earlier packet disables nothing. The events of one host, and a send
+/// and its receive, are never swapped.
 public final class Reduction {
 
     private final List<IoEvent> events;
@@ -18,9 +18,9 @@ public final class Reduction {
         events = new ArrayList<>(log.events());
     }
 
-    /// An event that changed places with its neighbours, one after the other.
+    /// The movement of one event past adjacent events of other hosts in an I/O log.
     ///
-    /// @param past the neighbours, in the order in which it passed them
+    /// @param past the events that it was swapped with, in order
     public record Move(IoEvent event, List<IoEvent> past) {
 
         public Move {
@@ -33,7 +33,7 @@ public final class Reduction {
         }
     }
 
-    /// A step of a host in one piece.
+    /// The contiguous I/O events of one step of a host.
     public record AtomicStep(String host, int step, List<IoEvent> events) {
 
         public AtomicStep {
@@ -41,9 +41,9 @@ public final class Reduction {
         }
     }
 
-    /// What a log is equivalent to.
+    /// The sequence of atomic steps that is equivalent to an I/O log.
     ///
-    /// @param moves that lead there, in order
+    /// @param moves the reorderings that produce it, in order
     public record Reduced(List<Move> moves, List<AtomicStep> steps) {
 
         public Reduced {
@@ -59,11 +59,9 @@ public final class Reduction {
         Obligation.breach(log)
                 .ifPresent(breach -> {
                     throw new IllegalArgumentException(
-                            "%s: first=%s second=%s"
+                            "the log is not reducible at events %s and %s: %s"
                                     .formatted(
-                                            breach.rule().words(),
-                                            breach.first(),
-                                            breach.second()));
+                                            breach.place() + 1, breach.otherPlace() + 1, breach.rule().words()));
                 });
         var reduction = new Reduction(log);
         reduction.moveReceives();

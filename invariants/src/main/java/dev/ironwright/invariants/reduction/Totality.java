@@ -10,18 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Checks that an action is total: it answers in every state, as a loop that calls its handlers in
-/// turn relies on.
+/// Reports whether an action is total: for every explored input it makes a transition, stutters
+/// or is disabled, and never throws or hangs. An event loop that calls every handler relies on
+/// this.
 ///
-/// Every cell that the search reached has an answer: a move, a stutter, or a reason why nothing
-/// happens. A step that throws or does not return ends the search as a mistake, and the action of that
-/// step is not total.
-///
-/// @param cells how many different questions it was asked
-/// @param moves to how many of them it answered with a move
-/// @param stays to how many with a stutter
-/// @param skips to how many with each reason
-/// @param total true when it answered all of them
+/// @param cells the number of distinct inputs evaluated
+/// @param moves the number of inputs that produced a transition
+/// @param stays the number of inputs that stuttered
+/// @param skips the number of inputs for which the action was disabled, by reason
+/// @param total whether every evaluation returned normally
 public record Totality(
         String action,
         long cells,
@@ -61,7 +58,7 @@ public record Totality(
                         .isPresent();
     }
 
-    /// The answers of an action so far.
+    /// Counts the outcomes of one action by kind.
     private static final class Counts {
 
         private long moves;

@@ -1,4 +1,5 @@
-/// Host steps as single receives and sends, and back: why a run may be thought of in atomic steps.
+/// Lipton reduction: shows that an execution with interleaved sends and receives is equivalent
+/// to one in which each host's steps are atomic.
 @NullMarked
 package dev.ironwright.invariants.reduction;
 

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.scenario;
 
-/// What came of a question of a scenario.
+/// The result of grading the answer to an `ask:` question in a scenario file.
 public enum Answer {
     RIGHT,
     WRONG,

@@ -7,17 +7,18 @@ import dev.ironwright.explorer.GlobalState;
 import java.util.List;
 import java.util.Optional;
 
-/// An assertion in a scenario about the state at that place.
+/// An assertion about the current state, written on a `check:` or `start:` line of a scenario.
 public sealed interface Assertion {
 
-    /// What can be seen of a state alone, without the model or what came before.
+    /// An assertion that can be evaluated on a state alone, without the model or the preceding
+    /// trace.
     sealed interface OfState extends Assertion {
 
         /// What was found instead; empty where it is true.
         Optional<String> failure(GlobalState state);
     }
 
-    /// A condition is true.
+    /// Asserts a comparison on a field of the state.
     record That(Condition condition) implements OfState {
 
         @Override
@@ -31,7 +32,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// All of these are true.
+    /// A conjunction of assertions about a state.
     record All(List<OfState> parts) implements OfState {
 
         public All {
@@ -49,7 +50,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// A step can be taken.
+    /// Asserts that a step is enabled.
     record Enabled(Move move) implements Assertion {
 
         @Override
@@ -58,7 +59,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// A step cannot be taken, for this reason when one is said.
+    /// Asserts that a step is disabled, optionally for a specific reason.
     record NotEnabled(Move move, Optional<String> reason) implements Assertion {
 
         @Override
@@ -67,7 +68,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// A goal is met.
+    /// Asserts that the state satisfies a reachability goal.
     record Reaches(String goal) implements Assertion {
 
         @Override
@@ -76,7 +77,8 @@ public sealed interface Assertion {
         }
     }
 
-    /// A claim is false of this state, or of the step that led to it. From here on it may be.
+    /// Asserts that the state or the last step violates a claim. Later violations of that claim
+    /// do not fail the scenario.
     record Violates(String claim) implements Assertion {
 
         @Override
@@ -85,7 +87,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// A claim is true of this state and of the step that led to it.
+    /// Asserts that the state and the last step satisfy a claim.
     record Holds(String claim) implements Assertion {
 
         @Override
@@ -94,7 +96,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// A packet that looks so is in the network.
+    /// Asserts that a matching packet is in flight.
     record InNetwork(PacketPattern packet) implements OfState {
 
         @Override
@@ -110,7 +112,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// No packet that looks so is in the network.
+    /// Asserts that no matching packet is in flight.
     record NotInNetwork(PacketPattern packet) implements OfState {
 
         @Override
@@ -118,7 +120,7 @@ public sealed interface Assertion {
             return state.network().stream()
                     .filter(packet::matches)
                     .findFirst()
-                    .map(found -> PacketPattern.of(found) + " is there");
+                    .map(found -> PacketPattern.of(found) + " is in the network");
         }
 
         @Override
@@ -127,7 +129,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// Nothing is enabled, and the protocol does not call the state final.
+    /// Asserts a deadlock: no step other than a fault is enabled, and the state is not final.
     record Stuck() implements Assertion {
 
         @Override
@@ -136,7 +138,7 @@ public sealed interface Assertion {
         }
     }
 
-    /// The protocol calls the state final.
+    /// Asserts that the model declares the state final.
     record Finished() implements Assertion {
 
         @Override

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the step that a line of a scenario means.
+/// Resolves a step written in a scenario file to an enabled transition of the model.
 final class Chooser {
 
     private static final int SHOWN = 12;
@@ -30,15 +30,15 @@ final class Chooser {
         writer = new MoveWriter(instance);
     }
 
-    /// What a line means in a state.
+    /// The result of matching a scenario's step against the enabled transitions.
     sealed interface Choice {
 
         record One(Trace.Transition transition) implements Choice {}
 
-        /// None, or more than one.
+        /// A scenario's step matches no enabled transition, or more than one.
         ///
-        /// @param why in a sentence
-        /// @param instead the steps that may have been meant, as a scenario would say them
+        /// @param why the error message
+        /// @param instead suggested steps, in scenario syntax
         record None(String why, List<String> instead) implements Choice {
 
             static None of(String why) {
@@ -60,7 +60,7 @@ final class Chooser {
         return fitting.isEmpty()
                 ? new Choice.None(whyNot(state, move), alike(move, all))
                 : new Choice.None(
-                        "this could be any of %d steps: say more".formatted(fitting.size()),
+                        "the line matches %d steps, so it needs more detail".formatted(fitting.size()),
                         written(fitting, all));
     }
 
@@ -85,14 +85,14 @@ final class Chooser {
         return switch (move) {
             case Move.Lose _ ->
                     left.filter(it -> it.drops() == 0).isPresent()
-                            ? "no such packet can be lost here: drops=0 are left"
-                            : "no such packet can be lost here";
+                            ? "the packet cannot be lost, because the drops budget is exhausted"
+                            : "no matching packet can be lost in this state";
             case Move.Doubled _ ->
                     left.filter(it -> it.duplicates() == 0).isPresent()
-                            ? "no such packet can be doubled here: duplicates=0 are left"
-                            : "no such packet can be doubled here";
+                            ? "the packet cannot be duplicated, because the duplicates" + " budget is exhausted"
+                            : "no matching packet can be duplicated in this state";
             case Move.Happens _, Move.Act _ ->
-                    "it cannot happen here: "
+                    "the event is not enabled in this state: "
                             + state.environment()
                                     .map(Environment::toString)
                                     .orElse("the model has no faults");
@@ -113,9 +113,9 @@ final class Chooser {
                     instance.setup().network().loses() || mayBeLost()
                             ? hostOf(packet)
                             : Optional.of(
-                                    "this network loses nothing: network=%s; write a line"
+                                    ("the %s network does not lose packets; select a" + " lossy network")
                                                     .formatted(instance.setup().network().label())
-                                            + " `network:` with one that does");
+                                            + " with a `network:` line");
             case Move.Act act ->
                     act.host()
                             .flatMap(this::unknownHost)
@@ -139,14 +139,14 @@ final class Chooser {
         return instance.hosts().stream().anyMatch(host -> host.toString().equals(name))
                 ? Optional.empty()
                 : Optional.of(
-                        "no such host: host=%s available=%s".formatted(name, instance.hosts()));
+                        "unknown host %s; use one of %s".formatted(name, instance.hosts()));
     }
 
     private Optional<String> unknownAction(Move.Act act) {
         var type = instance.model().action(act.action());
         if (type.isEmpty()) {
             return Optional.of(
-                    "no such action: action=%s available=%s"
+                    "unknown action %s; use one of %s"
                             .formatted(
                                     act.action(),
                                     instance.model().actions().stream()
@@ -159,14 +159,14 @@ final class Chooser {
                         type.get().parameters().stream().noneMatch(p -> p.name().equals(name)))
                 .findFirst()
                 .map(name ->
-                        "an action has no such parameter: %s=%s".formatted(act.action(), name));
+                        "action %s has no parameter named %s".formatted(act.action(), name));
     }
 
     private String whyNot(GlobalState state, Move move) {
         var reasons = reasons(state, move);
         return reasons.isEmpty()
-                ? "there is no such step here"
-                : "it is not enabled: " + String.join("; ", reasons);
+                ? "no enabled step matches the line"
+                : "the step is not enabled: " + String.join("; ", reasons);
     }
 
     /// True when a packet is to be received that is not in the network.

@@ -4,13 +4,14 @@ import dev.ironwright.explorer.GlobalState;
 
 import java.util.Optional;
 
-/// What a part of the state should be, such as `acceptor0.promised == 2`.
+/// A comparison between a part of the state and an expected value, such as `acceptor0.promised
+/// == 2`.
 ///
-/// @param path a host, `shared` or `ghost`, then fields, methods without parameters, and places:
-///     `replica0.log[1].value`, `ghost.chosen.size`
+/// @param path a host, `shared` or `ghost`, followed by fields, parameterless methods and
+///   indices, such as `replica0.log[1].value` or `ghost.chosen.size`
 public record Condition(String path, Comparison comparison, ValuePattern wanted) {
 
-    /// How the part and what is wanted compare.
+    /// The comparison operators of scenario assertions.
     public enum Comparison {
         IS("=="),
         IS_NOT("!="),

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.scenario;
 
 import java.util.regex.Pattern;
 
-/// A place in a line of a scenario, and what is read there.
+/// A tokenizer for one line of a scenario file.
 final class Cursor {
 
     private static final Pattern SPACE = Pattern.compile("\\s*");
@@ -110,7 +110,7 @@ final class Cursor {
             } else if (text.charAt(at) == '.') {
                 path.append(word("a field"));
             } else {
-                throw wrong("a place ends with ]: found=" + found());
+                throw wrong("expected ] to close the index, but found" + found());
             }
         }
         return path.toString();
@@ -125,12 +125,12 @@ final class Cursor {
     /// Nothing more stands on the line.
     void expectEnd(String usual) {
         if (!atEnd()) {
-            throw wrong("the line goes on: unexpected=%s; %s".formatted(found(), usual));
+            throw wrong("unexpected text `%s` at the end of the line; %s".formatted(found(), usual));
         }
     }
 
     ScenarioException unexpected(String wanted) {
-        return wrong("expected %s: found=%s".formatted(wanted, found()));
+        return wrong("expected %s, but found %s".formatted(wanted, found()));
     }
 
     private String found() {

@@ -5,10 +5,11 @@ import dev.ironwright.explorer.Trace;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps back the states that would answer a question before somebody has.
+/// Removes from a scenario's replay the states that would reveal the answer to an unsolved
+/// `ask:` question.
 final class HiddenStates {
 
-    private static final String HIDDEN = "the question before it has no right answer yet";
+    private static final String HIDDEN = "details are hidden until the preceding question is answered correctly";
 
     private HiddenStates() {}
 

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.scenario;
 
 import java.util.Optional;
 
-/// A line of a scenario below its head.
+/// A line in the body of a scenario file.
 public sealed interface Line {
 
     /// Its line in the file, from 1; 0 before it has one.
@@ -15,7 +15,7 @@ public sealed interface Line {
         return LineReader.read("line", 1, text.strip());
     }
 
-    /// Which of several initial states is meant.
+    /// A `start:` line, which selects one of several initial states.
     record Start(int number, Assertion.OfState assertion) implements Line {
 
         @Override
@@ -24,7 +24,7 @@ public sealed interface Line {
         }
     }
 
-    /// A step is taken.
+    /// A scenario line that executes one step.
     record Play(int number, Move move) implements Line {
 
         @Override
@@ -33,7 +33,7 @@ public sealed interface Line {
         }
     }
 
-    /// What to notice here.
+    /// A `note:` line: commentary that is shown at this point of the replay.
     record Note(int number, String text) implements Line {
 
         @Override
@@ -42,7 +42,7 @@ public sealed interface Line {
         }
     }
 
-    /// Something is true here.
+    /// A `check:` line: an assertion about the current state.
     record Check(int number, Assertion assertion) implements Line {
 
         @Override
@@ -51,10 +51,11 @@ public sealed interface Line {
         }
     }
 
-    /// What stands at a place here? Whoever reads the scenario answers behind `==`.
+    /// An `ask:` line: an exercise in which the reader predicts a value and writes it after
+    /// `==`.
     ///
-    /// @param place as in a [Condition]
-    /// @param answer the whole value; empty while there is none
+    /// @param place the path of the value, as in a [Condition]
+    /// @param answer the complete predicted value; empty if unanswered
     record Ask(int number, String place, Optional<ValuePattern> answer) implements Line {
 
         /// The question with this answer.
@@ -68,7 +69,7 @@ public sealed interface Line {
         }
     }
 
-    /// An empty line, or a remark that begins with `#` and is for readers of the file alone.
+    /// An empty line or a `#` comment in a scenario file.
     record Blank(int number, String text) implements Line {
 
         @Override

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads one line of a scenario below its head.
+/// Parses one line of the body of a scenario file.
 final class LineReader {
 
     private static final String STEP_LOOKS =
-            "a step is written `host: Action(parameter=value) <- source Message[field=value]`";
+            "write a step as `host: Action(parameter=value) <- source Message[field=value]`";
 
     private static final String PLACE = "a host and its field, such as replica0.log";
 
@@ -40,7 +40,7 @@ final class LineReader {
             if (assertion() instanceof Assertion.OfState seen) {
                 return new Line.Start(number, seen);
             }
-            throw cursor.wrong("a start is told by its state: write `start: host0.holds == true`");
+            throw cursor.wrong("start: requires a condition on the state; write, for example, `start:" + " host0.holds == true`");
         }
         if (cursor.take("check:")) {
             return new Line.Check(number, assertion());
@@ -58,8 +58,7 @@ final class LineReader {
         var answer =
                 cursor.take("==") ? Optional.of(values.wanted()) : Optional.<ValuePattern>empty();
         cursor.expectEnd(
-                "a question is written `ask: replica0.log`, and answered `ask: replica0.log == [1,"
-                        + " 2]`");
+                "write a question as `ask: replica0.log`, or with its answer as `ask:" + " replica0.log == [1, 2]`");
         return new Line.Ask(number, place, answer);
     }
 
@@ -82,8 +81,7 @@ final class LineReader {
         var host = cursor.word("a host that takes a step");
         if (!cursor.take(":")) {
             throw cursor.wrong(
-                    "a line is a step, note:, check:, ask:, start:, lose: or another of the"
-                            + " environment; "
+                    "expected a step, note:, check:, ask:, start: or a fault such as lose:; "
                             + STEP_LOOKS);
         }
         var action = cursor.word("an action");
@@ -99,7 +97,7 @@ final class LineReader {
     }
 
     private Optional<Integer> place() {
-        return cursor.takeWord("at") ? Optional.of(number("a place")) : Optional.empty();
+        return cursor.takeWord("at") ? Optional.of(number("a queue position")) : Optional.empty();
     }
 
     private Integer number(String what) {
@@ -107,7 +105,7 @@ final class LineReader {
         try {
             return Integer.valueOf(word);
         } catch (NumberFormatException _) {
-            throw cursor.wrong("%s is a number from 0: found=%s".formatted(what, word));
+            throw cursor.wrong("expected %s (a non-negative integer), but found %s".formatted(what, word));
         }
     }
 
@@ -129,7 +127,7 @@ final class LineReader {
         if (cursor.nextIsNumber()) {
             int packets = number("a number of packets");
             if (!cursor.takeWord("in all")) {
-                throw cursor.wrong("write `sends 2 in all`, or `sends host Message`");
+                throw cursor.wrong("incomplete sends clause; write `sends 2 in all` or `sends host Message`");
             }
             return new Move.Effect.SendsInAll(packets);
         }
@@ -152,11 +150,11 @@ final class LineReader {
         var source = host();
         var destination =
                 cursor.take("->")
-                        ? Optional.of(cursor.word("the host that it is sent to"))
+                        ? Optional.of(cursor.word("the destination host"))
                         : Optional.<String>empty();
         var pattern = new PacketPattern(source, destination, message());
         if (pattern.toString().isEmpty()) {
-            throw cursor.wrong("a packet is written `source -> destination Message[field=value]`");
+            throw cursor.wrong("expected a packet; write `source -> destination Message[field=value]`");
         }
         return pattern;
     }
@@ -170,7 +168,7 @@ final class LineReader {
                     move, Optional.of(reason).filter(why -> !why.isEmpty()));
         }
         var assertion = plain();
-        cursor.expectEnd("a check line says one thing; what a state shows is joined by `and`");
+        cursor.expectEnd("write one assertion per check: line, or join state conditions with `and`");
         return assertion;
     }
 
@@ -231,7 +229,7 @@ final class LineReader {
             return new Condition(path, Comparison.HAS, values.wanted());
         }
         throw cursor.wrong(
-                "a condition compares: path=%s wanted=one of ==, !=, <, <=, >, >=, has, has no"
+                "expected a comparison after %s; use ==, !=, <, <=, >, >=, has or has no"
                         .formatted(path));
     }
 }

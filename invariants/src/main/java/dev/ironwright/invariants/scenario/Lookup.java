@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.scenario;
 
+import java.util.Objects;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.Condition.Comparison;
 
@@ -11,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Follows paths into a state and compares what is there.
+/// Resolves paths such as `replica0.log[1]` in a state, and evaluates scenario conditions on
+/// them.
 final class Lookup {
 
     private static final Pattern STEPS = Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
@@ -22,7 +24,7 @@ final class Lookup {
         this.state = state;
     }
 
-    /// What stands at the end of a path.
+    /// The value at a path in the state, or the reason why the path does not resolve.
     private sealed interface There {
 
         record Value(Object value) implements There {}
@@ -136,7 +138,7 @@ final class Lookup {
 
     private There.Nothing none(String name) {
         return new There.Nothing(
-                "there is no %s in the state: available=%s"
+                "there is no %s in the state; use one of %s"
                         .formatted(name, state.hosts().stream().map(at -> at.id()).toList()));
     }
 
@@ -166,7 +168,7 @@ final class Lookup {
                 .<There>map(There.Value::new)
                 .orElseGet(() ->
                         new There.Nothing(
-                                "there is no %s in %s: available=%s"
+                                "there is no %s in %s; use one of %s"
                                         .formatted(name, row.getClass().getSimpleName(), of(row))));
     }
 
@@ -186,10 +188,7 @@ final class Lookup {
             method.setAccessible(true);
             return method.invoke(row);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(
-                    "a method of a state threw: method=%s state=%s: %s"
-                            .formatted(method.getName(), row, e.getCause()),
-                    e);
+            var cause = Objects.requireNonNullElse(e.getCause(), e); throw new IllegalArgumentException("method %s() threw %s in the state %s: %s".formatted(method.getName(), cause.getClass().getSimpleName(), ValuePattern.of(row), cause.getMessage()), e);
         }
     }
 

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Compares values of a model with what is wanted of them.
+/// Matches model values against [ValuePattern]s.
 ///
-/// @param whole whether a record has to be told with all of its fields
+/// @param whole whether a pattern must specify every field of a record
 record Matching(boolean whole) {
 
     static final String NONE = "none";

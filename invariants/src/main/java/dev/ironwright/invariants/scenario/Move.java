@@ -10,15 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a scenario says of one step: as much as tells it from the others that could be taken.
+/// A step as written in a scenario file: a pattern that must match exactly one enabled
+/// transition.
 public sealed interface Move {
 
-    /// An action: `acceptor0: GivePromise <- proposer0 Prepare[ballot=1]`.
+    /// A scenario step that runs an action: `acceptor0: GivePromise <- proposer0
+    /// Prepare[ballot=1]`.
     ///
-    /// @param host who acts; empty, and written `shared`, for an action of no host
-    /// @param parameters those by which the action is told from others
-    /// @param received the packet that is received; its destination is the host
-    /// @param leads what is true after it, where one question has several answers
+    /// @param host the acting host; empty (written `shared`) for an action without a host
+    /// @param parameters the action parameters to match
+    /// @param received the packet that the host receives
+    /// @param leads selects one outcome of a nondeterministic action
     record Act(
             Optional<String> host,
             String action,
@@ -52,9 +54,9 @@ public sealed interface Move {
         }
     }
 
-    /// The network loses a packet: `lose: proposer0 -> acceptor0 Prepare[ballot=1]`.
+    /// A scenario step that drops a packet: `lose: proposer0 -> acceptor0 Prepare[ballot=1]`.
     ///
-    /// @param place its place, from 0, among those from the same source to the same destination
+    /// @param place the packet's zero-based position in its channel
     record Lose(PacketPattern packet, Optional<Integer> place) implements Move {
 
         @Override
@@ -63,9 +65,10 @@ public sealed interface Move {
         }
     }
 
-    /// The network doubles a packet: `double: proposer0 -> acceptor0 Prepare[ballot=1]`.
+    /// A scenario step that duplicates a packet: `double: proposer0 -> acceptor0
+    /// Prepare[ballot=1]`.
     ///
-    /// @param place as for a packet that is lost
+    /// @param place the packet's zero-based position in its channel
     record Doubled(PacketPattern packet, Optional<Integer> place) implements Move {
 
         @Override
@@ -74,10 +77,11 @@ public sealed interface Move {
         }
     }
 
-    /// Something else that no action does: `crash: host1`, `heal:`.
+    /// A scenario step for a crash, restart, clock tick, partition or heal, such as `crash:
+    /// host1`.
     ///
     /// @param kind one of [#KINDS]
-    /// @param about a host, or for a partition both groups: `host0 host1 | host2`
+    /// @param about a host, or both sides of a partition: `host0 host1 | host2`
     /// @param leads selects one of several outcomes of a crash
     record Happens(String kind, String about, List<Effect> leads) implements Move {
 
@@ -118,10 +122,11 @@ public sealed interface Move {
         }
     }
 
-    /// What one of several answers to the same question does.
+    /// A postcondition, written after `=>`, that selects one outcome of a nondeterministic
+    /// step.
     sealed interface Effect {
 
-        /// A condition is true after it.
+        /// Requires a condition to hold after the step.
         record Then(Condition condition) implements Effect {
 
             @Override
@@ -130,7 +135,7 @@ public sealed interface Move {
             }
         }
 
-        /// It sends a packet that looks so: `sends client0 Reply[seq=1]`.
+        /// Requires the step to send a matching packet: `sends client0 Reply[seq=1]`.
         record Sends(Optional<String> to, Optional<ValuePattern> message) implements Effect {
 
             @Override
@@ -141,7 +146,8 @@ public sealed interface Move {
             }
         }
 
-        /// It sends so many packets: `sends 2 in all`, or `sends nothing`.
+        /// Requires the step to send an exact number of packets: `sends 2 in all` or `sends
+        /// nothing`.
         record SendsInAll(int packets) implements Effect {
 
             @Override

@@ -18,10 +18,11 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// Says a step so that it cannot be taken for another one that is enabled too, and no more.
+/// Writes a transition as a short, unambiguous scenario step.
 ///
-/// Who acts, the action with its parameters, and from whom which kind of packet is received are
-/// always said; fields of the packet, and what the step leads to, only where they are needed.
+/// The host, the action, its parameters, and the sender and type of a received packet are
+/// always included. Message fields and postconditions are added only to exclude other enabled
+/// transitions.
 public final class MoveWriter {
 
     private final Class<? extends Record> bounds;

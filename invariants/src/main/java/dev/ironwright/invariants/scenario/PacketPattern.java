@@ -5,7 +5,7 @@ import dev.ironwright.protocols.Packet;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a packet should look like; what is left out may be anything.
+/// A pattern for a packet's source, destination and message. An omitted part matches anything.
 public record PacketPattern(
         Optional<String> source, Optional<String> destination, Optional<ValuePattern> message) {
 

@@ -23,38 +23,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds the shortest way on from a state, by exploring from there.
+/// Finds a shortest path from a given state to a goal, a condition or a violation.
 ///
 /// ```java
-/// var ways = new Ways(instance, Plan.DEFAULT.withMaxTime(Duration.ofSeconds(30)));
-/// switch (ways.toGoal(trace.last(), "ValueIsLearned", new Control(), listener)) {
-///     case Ways.Way.Found(var way, var _) -> way.transitions().forEach(…);
-///     case Ways.Way.None(var census) -> say("no state from here on meets it");
-///     case Ways.Way.Unknown(var limit, var census) -> say("stopped before");
-///     case Ways.Way.Failed(var mistake, var way) -> show(mistake);
-/// }
+/// var finder = new PathFinder(instance, Plan.DEFAULT);
+/// var result = finder.toGoal(trace.last(), "ValueIsLearned", new Control(), listener);
 /// ```
 ///
-/// The trace that is found begins in the state that was given: append its transitions to the trace
-/// that led there. A search that finds something stops its [Control]: take a new one for each. All
-/// calls return when the search has ended, so a window makes them on a thread of its own.
+/// The resulting trace begins in the given state. A successful search stops its [Control], so
+/// use a new one for each call. All methods block until the search ends.
 public final class PathFinder {
 
-    /// What a search ended with.
+    /// The result of a shortest-path search.
     public sealed interface Way {
 
-        /// A shortest way, which begins in the state that was given and may be no longer than it.
+        /// A shortest path to the target. It has no steps if the start state is already a
+        /// target.
         ///
-        /// @param violated the claim that is false at its end, when one was looked for
+        /// @param violated the violation at its end, if the search was for a violation
         record Found(Trace trace, Optional<Verdict.Violated> violated) implements Way {}
 
-        /// Everything that can be reached from there was explored, and it is not among it.
+        /// The target is unreachable: the search was exhaustive and did not find it.
         record None(Census census) implements Way {}
 
-        /// A limit came first.
+        /// The search reached a limit before it found the target.
         record Unknown(Verdict.Limit limit, Census census) implements Way {}
 
-        /// The model is wrong somewhere on from there.
+        /// The search stopped because of an error in the model.
         record Failed(Mistake mistake, Optional<Trace> trace) implements Way {}
     }
 
@@ -97,7 +92,7 @@ public final class PathFinder {
                         .toList();
         if (!goals.contains(goal)) {
             throw new IllegalArgumentException(
-                    "no such goal: goal=%s available=%s".formatted(goal, goals));
+                    "unknown goal %s; use one of %s".formatted(goal, goals));
         }
     }
 
@@ -139,7 +134,8 @@ public final class PathFinder {
         return new Tables(instance.claiming(claims), List.of(from));
     }
 
-    /// What is looked for, and how the search is told that it was found.
+    /// The monitor that detects a search's target, and the control that it uses to stop the
+    /// search.
     private record Search(TargetMonitor until, Control control) {}
 
     private static Search until(

@@ -4,7 +4,8 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Text in quotes on one line: what would break the line, or not be seen in it, is escaped.
+/// Quotes and unquotes strings in scenario files, escaping line breaks and invisible
+/// characters.
 final class QuotedText {
 
     /// Possessive, so that a long text takes no stack.

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Follows scenarios in a model, step by step; nothing is explored beside them.
+/// Executes the steps of a scenario against a model and evaluates its assertions.
 ///
 /// ```java
 /// var scenario = Scenario.parse("duelling.scenario", text);
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// var replayed = new Replay(instance).follow(scenario);
 /// ```
 ///
-/// For one thread at a time; a step of the model that does not return does not return here either.
+/// This class is not thread-safe, and applies no timeout to the model's code.
 public final class Replay {
 
     private final Instance instance;
@@ -51,7 +51,7 @@ public final class Replay {
                 : Optional.empty();
     }
 
-    /// One replay.
+    /// The mutable state of one scenario replay.
     private final class Walk {
 
         private final Scenario scenario;
@@ -134,11 +134,11 @@ public final class Replay {
                             .findFirst()
                             .orElseGet(() -> new Line.Blank(1, "the start"));
             return starts.isEmpty()
-                    ? new Replayed.Stop(0, line, "no initial state is so", List.of())
+                    ? new Replayed.Stop(0, line, "no initial state matches the `start:` conditions", List.of())
                     : new Replayed.Stop(
                             0,
                             line,
-                            "%d of %d initial states are so: say which with lines `start:`"
+                            "%d of %d initial states match; select one with `start:` lines"
                                     .formatted(starts.size(), all.size()),
                             new ScenarioWriter(instance).startsOf(starts));
         }

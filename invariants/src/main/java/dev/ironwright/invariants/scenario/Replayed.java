@@ -6,19 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What came of replaying a scenario.
+/// The result of replaying a scenario. A position is the number of steps taken, so 0 is the
+/// initial state.
 ///
-/// Positions are numbers of steps: what stands at position 0 is about the initial state.
+/// While an `ask:` question is unsolved, the states after the previous question (or after the
+/// start) are omitted from the trace and from failure messages.
 ///
-/// Where a question has no right answer yet, the states behind the question before it, or behind the start,
-/// are not told: neither by the trace nor by what was found there.
-///
-/// @param trace as far as it could be followed and may be told; empty when not even the start is
-/// @param notes what to notice, in order
-/// @param checks every assertion that was come to, in order
-/// @param questions all of them, in order
-/// @param broken claims that are false on the way and that no line announces, where they first are
-/// @param stop why it was not followed to its end
+/// @param trace the visible part of the execution; empty if there is no visible initial state
+/// @param notes the notes, in order
+/// @param checks the assertions that were reached, in order
+/// @param questions all questions, in order
+/// @param broken the first violation of each claim that the scenario does not expect to fail
+/// @param stop the reason why the replay ended early, if it did
 public record Replayed(
         Scenario scenario,
         Optional<Trace> trace,
@@ -28,12 +27,12 @@ public record Replayed(
         List<Broken> broken,
         Optional<Stop> stop) {
 
-    /// A note and where it is to be shown.
+    /// A scenario's note and the number of steps after which it is shown.
     public record Told(int position, Line.Note line) {}
 
-    /// An assertion and what became of it.
+    /// A scenario's assertion and its result.
     ///
-    /// @param found what was found instead; empty when it is true
+    /// @param found the failure message; empty if the assertion holds
     public record Asked(int position, Line.Check line, Optional<String> found) {
 
         public boolean passed() {
@@ -41,19 +40,19 @@ public record Replayed(
         }
     }
 
-    /// A question and what came of its answer.
+    /// A scenario's `ask:` question and the result of grading its answer.
     public record Question(int position, Line.Ask line, Answer answer) {}
 
-    /// A claim that is false although the scenario does not say that it would be.
+    /// A claim violation that the scenario does not declare with `check: violates`.
     ///
-    /// @param tuple the claim with the tuple that breaks it
-    /// @param line of the step that led there
+    /// @param tuple the claim's record with the violating values, as text
+    /// @param line the line number of the step that caused it
     public record Broken(int position, int line, String claim, String tuple) {}
 
-    /// A line that could not be followed.
+    /// A scenario line that could not be executed.
     ///
-    /// @param why in a sentence without a full stop
-    /// @param instead what may have been meant, as lines of a scenario
+    /// @param why the reason, without a trailing period
+    /// @param instead suggested replacements, in scenario syntax
     public record Stop(int position, Line line, String why, List<String> instead) {}
 
     public Replayed {
@@ -92,7 +91,7 @@ public record Replayed(
                             problems.add(
                                     at(check.line().number())
                                             + check.line()
-                                            + " is not so: "
+                                            + " failed: "
                                             + found));
         }
         for (var each : questions) {
@@ -102,14 +101,14 @@ public record Replayed(
                         problems.add(
                                 at(each.line().number())
                                         + each.line()
-                                        + " has no answer: there is no such place in the state");
+                                        + " cannot be answered: the path does not exist" + " in the state");
                 case RIGHT, OPEN -> {}
             }
         }
         for (var each : broken) {
             problems.add(
                     at(each.line())
-                            + "the claim %s is false here: %s; if this is the point, write `check: violates %s`"
+                            + ("claim %s is violated by %s; if this is expected, add" + " `check: violates %s`")
                                     .formatted(each.claim(), each.tuple(), each.claim()));
         }
         stop.ifPresent(it -> problems.add(at(it.line().number()) + words(it)));
@@ -120,7 +119,7 @@ public record Replayed(
         var words = "%s is not possible: %s".formatted(stop.line(), stop.why());
         return stop.instead().isEmpty()
                 ? words
-                : words + "; there is\n    " + String.join("\n    ", stop.instead());
+                : words + "; try one of:\n    " + String.join("\n    ", stop.instead());
     }
 
     private String at(int line) {

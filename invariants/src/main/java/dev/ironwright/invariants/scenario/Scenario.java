@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A named execution with a story: its steps, notes to them, and assertions.
+/// A scripted execution of a model, stored as text: a description, steps, notes and assertions.
 ///
 /// ```
 /// Duelling leaders
@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 /// check: acceptor0.promised == 1
 /// ```
 ///
-/// @param name of its file, for messages
+/// @param name the file name, for error messages
 /// @param title the first line
-/// @param story the lines below it
-/// @param model as one names it on the command line
-/// @param settings bounds that differ from the defaults, in the order of the text
-/// @param network another network than the protocol's own
-/// @param lines everything below the head, in order
+/// @param story the description below the title
+/// @param model the model's name, as on the command line
+/// @param settings the bounds that override the defaults, in file order
+/// @param network the network that overrides the model's own, if any
+/// @param lines the body, in order
 public record Scenario(
         String name,
         String title,

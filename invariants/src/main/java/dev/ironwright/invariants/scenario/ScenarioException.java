@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.scenario;
 
-/// A scenario's text cannot be read.
+/// Thrown when a scenario file has a syntax error.
 public final class ScenarioException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads the text of a [Scenario].
+/// Parses a scenario file into a [Scenario].
 final class ScenarioReader {
 
     private final String file;
@@ -36,11 +36,11 @@ final class ScenarioReader {
         if (at == lines.size()) {
             throw wrong(
                     Math.max(1, at),
-                    "a scenario names its model: write a line `model: paxos` below the story");
+                    "the scenario does not name a model; add a line such as `model:" + " paxos` below the description");
         }
         var title = story.stream().filter(line -> !line.isBlank()).findFirst();
         if (title.isEmpty()) {
-            throw wrong(1, "a scenario begins with its title, and then its story");
+            throw wrong(1, "the scenario has no title; add one as the first line");
         }
         var model = after("model:");
         head();
@@ -62,7 +62,7 @@ final class ScenarioReader {
     private String after(String key) {
         var value = lines.get(at).substring(key.length()).strip();
         if (value.isEmpty()) {
-            throw wrong(at + 1, "nothing stands after " + key);
+            throw wrong(at + 1, "expected a value after " + key);
         }
         at++;
         return value;
@@ -87,7 +87,7 @@ final class ScenarioReader {
         int number = at + 1;
         var setting = after("set:").split("=", 2);
         if (setting.length < 2) {
-            throw wrong(number, "a setting has a name and a value: write `set: name=value`");
+            throw wrong(number, "the setting has no value; write `set: name=value`");
         }
         settings.put(setting[0].strip(), value(setting[1].strip()));
     }
@@ -114,7 +114,7 @@ final class ScenarioReader {
                 .orElseThrow(() ->
                         wrong(
                                 number,
-                                "no such network: network=%s available=%s"
+                                "unknown network %s; use one of %s"
                                         .formatted(
                                                 label,
                                                 Arrays.stream(Network.values())
@@ -131,7 +131,7 @@ final class ScenarioReader {
             }
         }
         if (text.toString().startsWith("set:") || text.toString().startsWith("network:")) {
-            throw wrong(number, "set: and network: stand directly below model:");
+            throw wrong(number, "set: and network: are not allowed here; move the line directly below model:");
         }
         body.add(LineReader.read(file, number, text.toString()));
     }

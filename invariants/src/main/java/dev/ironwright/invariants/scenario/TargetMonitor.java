@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Watches a search that begins anywhere, and ends it once it comes to what is looked for.
+/// A search monitor that stops the search at the first state that satisfies a predicate. The
+/// search may start in any state.
 ///
-/// @param claims what is asked beside it
-/// @param types the claims by their places
-/// @param wanted how what is looked for is called
-/// @param reached true of a state in which it is found
-/// @param found run when it is
+/// @param claims the monitor for the claims that are also checked
+/// @param types the claims, by index
+/// @param wanted the name of the target
+/// @param reached the predicate
+/// @param found called when the target is reached
 record TargetMonitor(
         Monitor claims,
         List<ClaimType> types,

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a value should look like, which may say less than the whole value.
-///
-/// An optional value is described by the value in it, or by `none`.
+/// A pattern for a model value in a scenario file; it may omit record fields. An `Optional` is
+/// matched by a pattern for its content, or by `none` if it is empty.
 public sealed interface ValuePattern {
 
-    /// A number, a constant, a text, a host, `none`; or the name of a record, whatever its fields.
+    /// A single-token pattern: a number, enum constant, string, host, `none`, or a record name,
+    /// which matches any record of that type.
     record Word(String text) implements ValuePattern {
 
         private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.+#-]*[\\p{L}\\p{N}_]");
@@ -22,7 +22,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// What stands in quotes: never the `none` of an optional value.
+    /// A quoted string pattern. Unlike a bare `none`, it never matches an empty `Optional`.
     record Text(String text) implements ValuePattern {
 
         @Override
@@ -31,7 +31,8 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// A record with at least these fields: `Vote[ballot=1]`, or `(ballot=1)` whatever its name.
+    /// Matches a record by some of its fields: `Vote[ballot=1]`, or `(ballot=1)` for any record
+    /// type.
     record Fields(Optional<String> name, List<Field> fields) implements ValuePattern {
 
         public Fields {
@@ -45,7 +46,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// A list of exactly these elements: `[1, 2]`.
+    /// Matches a list with exactly these elements: `[1, 2]`.
     record Sequence(List<ValuePattern> elements) implements ValuePattern {
 
         public Sequence {
@@ -58,7 +59,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// A set of exactly these elements: `{a, b}`; the empty one is also the empty map.
+    /// Matches a set with exactly these elements: `{a, b}`. `{}` also matches an empty map.
     record Group(List<ValuePattern> elements) implements ValuePattern {
 
         public Group {
@@ -71,7 +72,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// A map of exactly these entries: `{a: 1, b: 2}`.
+    /// Matches a map with exactly these entries: `{a: 1, b: 2}`.
     record Table(List<Entry> entries) implements ValuePattern {
 
         public Table {
@@ -84,7 +85,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// A field of a record, or a parameter of an action.
+    /// A pattern for a named record field or action parameter.
     record Field(String name, ValuePattern value) {
 
         @Override
@@ -93,7 +94,7 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// An entry of a map.
+    /// A pattern for the key and value of a map entry.
     record Entry(ValuePattern key, ValuePattern value) {
 
         @Override

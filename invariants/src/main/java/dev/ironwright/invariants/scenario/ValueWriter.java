@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Describes values of a model in full, as a trace shows them.
+/// Converts a model value into a [ValuePattern] that specifies it completely.
 final class ValueWriter {
 
     private ValueWriter() {}

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads what a value should look like.
+/// Parses a [ValuePattern] from a line of a scenario file.
 final class WantedReader {
 
     private final Cursor cursor;
@@ -28,7 +28,7 @@ final class WantedReader {
             return new ValuePattern.Fields(Optional.empty(), fields(")"));
         }
         if (cursor.nextIs("\"")) {
-            return new ValuePattern.Text(cursor.word("a text"));
+            return new ValuePattern.Text(cursor.word("a string"));
         }
         var path = cursor.nextIsUpperCase() ? cursor.word("a value") : cursor.path("a value");
         if (!cursor.nextIs("[") && !cursor.nextIs("(")) {
@@ -54,7 +54,7 @@ final class WantedReader {
 
     private void comma(String end) {
         if (!cursor.nextIs(end) && !cursor.take(",")) {
-            throw cursor.unexpected(", or " + end + ", or quotes around a text with signs in it");
+            throw cursor.unexpected("a comma or " + end + " (quote strings that contain punctuation)");
         }
     }
 
@@ -80,7 +80,7 @@ final class WantedReader {
             comma("}");
         }
         if (!entries.isEmpty() && !elements.isEmpty()) {
-            throw cursor.wrong("braces hold a set {a, b} or a map {a: 1, b: 2}, and not both");
+            throw cursor.wrong("set elements and map entries cannot be mixed; write a set {a, b} or a" + " map {a: 1, b: 2}");
         }
         return entries.isEmpty()
                 ? new ValuePattern.Group(elements)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Asks what a scenario asserts, and whether the claims that it does not mention hold.
+/// Evaluates a scenario's assertions during replay, and detects unexpected claim violations.
 final class Watch {
 
     private final Instance instance;
@@ -45,7 +45,7 @@ final class Watch {
             case Assertion.Finished() ->
                     claims.isFinal(state)
                             ? Optional.empty()
-                            : Optional.of("the protocol does not call this state final");
+                            : Optional.of("the state is not final");
         };
     }
 
@@ -63,21 +63,21 @@ final class Watch {
             return wrong;
         }
         if (chooser.enabled(state, move)) {
-            return Optional.of("it is enabled");
+            return Optional.of("the step is enabled");
         }
         var reasons = chooser.reasons(state, move);
         return reason.isEmpty() || reasons.contains(reason.get())
                 ? Optional.empty()
-                : Optional.of("it is not enabled because " + String.join("; ", reasons));
+                : Optional.of("the step is disabled for a different reason: " + String.join("; ", reasons));
     }
 
     private Optional<String> missed(GlobalState state, String goal) {
         if (!claims.goals().contains(goal)) {
             return Optional.of(
-                    "there is no such goal: goal=%s available=%s".formatted(goal, claims.goals()));
+                    "unknown goal %s; use one of %s".formatted(goal, claims.goals()));
         }
         var met = claims.goalsMet(state);
-        return met.contains(goal) ? Optional.empty() : Optional.of("the goals met here are " + met);
+        return met.contains(goal) ? Optional.empty() : Optional.of("the goals satisfied in this state are " + met);
     }
 
     /// From here on this claim may be false.
@@ -87,7 +87,7 @@ final class Watch {
                 .or(() ->
                         violation(claim, trace).isPresent()
                                 ? Optional.empty()
-                                : Optional.of("it holds"));
+                                : Optional.of("the claim holds"));
     }
 
     private Optional<Violation> violation(String claim, Trace trace) {
@@ -100,7 +100,7 @@ final class Watch {
         return instance.model().claim(claim).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        "there is no such claim: claim=%s available=%s"
+                        "unknown claim %s; use one of %s"
                                 .formatted(
                                         claim,
                                         instance.model().claims().stream()
@@ -110,7 +110,7 @@ final class Watch {
 
     private Optional<String> notStuck(GlobalState state) {
         if (claims.isFinal(state)) {
-            return Optional.of("the protocol calls this state final");
+            return Optional.of("the state is final, so it is not a deadlock");
         }
         long enabled =
                 stepper.successors(state).stream().filter(it -> !it.step().isFault()).count();

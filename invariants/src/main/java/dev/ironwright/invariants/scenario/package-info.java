@@ -1,7 +1,7 @@
-/// Named scenarios: executions worth telling, as text that a person writes and a test replays.
+/// Scenarios: scripted executions of a model, stored as editable text files.
 ///
-/// [Scenario] is the text and its parts, [Replay] follows one in a model, [PathFinder] finds the shortest
-/// way on from a state.
+/// [Scenario] is the parsed file, [Replay] executes it, and [PathFinder] extends it with a
+/// shortest path to a target.
 @NullMarked
 package dev.ironwright.invariants.scenario;
 

@@ -18,8 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// What is assumed of the state before a step, and every way in which a step from there can break
-/// something.
+/// Enumerates the transitions that could violate a claim, under a given induction hypothesis.
 final class BreakingSteps {
 
     private final StateSpace space;

@@ -2,9 +2,9 @@ package dev.ironwright.invariants.induction;
 
 import java.util.Optional;
 
-/// A question: whether steps of an action keep a claim, or whether the invariants imply it.
+/// A proof obligation: an action preserves a claim, or the invariants imply the claim.
 ///
-/// @param action empty when it is asked of states without a step
+/// @param action the name of the action; empty for an implication
 record ClaimQuery(String claim, Optional<String> action) {
 
     @Override

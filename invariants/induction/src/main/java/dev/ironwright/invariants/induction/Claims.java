@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The claims of a question with the verdicts of all their tuples, as far as these are known.
+/// Encodes the claims of an induction check for the solver, each within a time limit.
 ///
-/// What holds when fewer claims are assumed holds when more are. So a claim that takes long, or that
-/// induction does not know, does not keep the others from being decided.
+/// An obligation that holds under some of the invariants also holds under all of them, so a
+/// slow or unsupported claim does not block the others.
 final class Claims {
 
     private final StateSpace space;
@@ -53,7 +53,7 @@ final class Claims {
     boolean add(TimeBudget budget, Duration most, Induction.Listener listener) {
         int before = known.size();
         for (var name : List.copyOf(missing)) {
-            listener.on(0, 0, "tuples of " + name);
+            listener.on(0, 0, "encoding claim " + name);
             var type = space.instance().model().claim(name).orElseThrow();
             try {
                 if (HangGuard.within(budget.part(most), () -> known.put(name, conjunct(type)))) {

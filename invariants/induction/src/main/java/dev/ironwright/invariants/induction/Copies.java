@@ -1,25 +1,27 @@
 package dev.ironwright.invariants.induction;
 
-/// Where delivery consumes: how often one and the same packet can be in the network at a time.
+/// A bound on the number of identical packets in flight on a non-duplicating network, as used
+/// by an induction check.
 ///
-/// @param message the kind of its message
+/// @param message the name of the message type
 public record Copies(String message, Most most) {
 
-    /// How many copies, and how that is known.
+    /// The maximum number of identical packets in flight, and the evidence for it.
     public sealed interface Most {
 
-        /// At most one: no step sends it while it is there, from any state that satisfies the
-        /// invariants. Together with them this is inductive.
+        /// At most one copy of each packet is in flight, and this is inductive relative to the
+        /// invariants.
         record One() implements Most {}
 
-        /// At most one in every reachable state. This is assumed: the invariants do not say it.
+        /// At most one copy of each packet is in flight in every reachable state. The induction
+        /// check assumes this, although the invariants do not imply it.
         ///
-        /// @param states how many were explored, which are all within the bounds
+        /// @param states the number of reachable states
         record OneWhereExplored(long states) implements Most {}
 
-        /// Any number of them.
+        /// Any number of copies of a packet may be in flight.
         ///
-        /// @param why what sends it again, or why it is not known
+        /// @param why the source of a second copy, or the reason why no bound was established
         record Any(String why) implements Most {}
     }
 
@@ -27,11 +29,10 @@ public record Copies(String message, Most most) {
     public String words() {
         return switch (most) {
             case Most.One _ ->
-                    "at most one copy of a %s packet is in the network: every step keeps that"
+                    ("at most one copy of a %s packet is in the network: every step" + " preserves this")
                             .formatted(message);
             case Most.OneWhereExplored(long states) ->
-                    ("at most one copy of a %s packet is in the network: assumed, since it is so in"
-                                    + " all %,d reachable states")
+                    ("at most one copy of a %s packet is in the network: assumed," + " because it holds in all %,d reachable states")
                             .formatted(message, states);
             case Most.Any(var why) ->
                     "several copies of a %s packet may be in the network: %s"

@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Turns what the solver found into counterexamples: as values, checked against the explorer's own
-/// tables, made small, and labelled.
+/// Converts solver solutions into counterexamples to induction, validates them by executing the
+/// model, and determines whether they are reachable.
 final class Counterexamples {
 
     private final StateSpace space;
@@ -47,12 +47,12 @@ final class Counterexamples {
         check = new ReachabilityCheck(space, question);
     }
 
-    /// Something found, and what of it matters.
+    /// A counterexample to induction, with the minimized pattern of the values that cause it.
     record Small(QueryResult asked, Pattern pattern) {}
 
     /// The counterexample as it was found, without a label.
     Counterexample plain(QueryResult result) {
-        return counterexample(result, List.of(), new Reach.Unknown("not explored yet"), "");
+        return counterexample(result, List.of(), new Reach.Unknown("reachability has not been checked yet"), "");
     }
 
     /// The counterexamples, in this order. A record that excludes one is tried on the reachable states.
@@ -191,8 +191,8 @@ final class Counterexamples {
             for (var violation : wrong) {
                 if (assumed.contains(violation.property())) {
                     throw new IllegalStateException(
-                            "the solver and the claims disagree: claim=%s state=%s found=%s"
-                                    .formatted(violation.property(), before, result.found()));
+                            ("the solver returned a state that violates the assumed" + " invariant %s: %s")
+                                    .formatted(violation.property(), before));
                 }
             }
             return others.stream()
@@ -217,7 +217,7 @@ final class Counterexamples {
                         .findFirst();
         if (step.isEmpty()) {
             throw new IllegalStateException(
-                    "the solver and the tables disagree: claim=%s state=%s step=%s"
+                    ("the solver's counterexample to %s cannot be reproduced from" + " state %s with step %s")
                             .formatted(result.ask().claim(), before, move.get().step()));
         }
         return step;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What was decided so far. It can be reported at any time, from any thread.
+/// Accumulates the results of an induction check. Any thread can request a partial report.
 final class Findings {
 
     private final Instance instance;
@@ -31,7 +31,8 @@ final class Findings {
     private BigInteger states = BigInteger.ZERO;
     private long problems;
 
-    /// An answer, and what it took.
+    /// The result of one proof obligation, with the number of cases examined and the time
+    /// spent.
     private record Told(InductionAnswer answer, long cases, Duration time) {
 
         static final Told NOTHING = new Told(new InductionAnswer.Unknown(""), 0, Duration.ZERO);

@@ -8,12 +8,12 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.protocols.model.Instance;
 
-/// Decides whether invariants are inductive within bounds. Start here.
+/// Checks whether a set of invariants is inductive for a finite instance of a model.
 public final class Induction {
 
     private Induction() {}
 
-    /// Told how far it is, from the deciding thread.
+    /// Receives progress updates on the thread that runs the induction check.
     @FunctionalInterface
     public interface Listener {
         Listener SILENT = (_, _, _) -> {};

@@ -2,18 +2,18 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 
-/// What induction found out about one question. Having stopped early is never a yes.
+/// The result of one proof obligation of an induction check. An incomplete check is [Unknown].
 public sealed interface InductionAnswer {
 
-    /// No type-correct state satisfies all invariants and shows the contrary.
+    /// The obligation holds in every type-correct state that satisfies the invariants.
     record Holds() implements InductionAnswer {}
 
-    /// This state does.
+    /// The proof obligation fails, as the counterexample shows.
     record Broken(Counterexample counterexample) implements InductionAnswer {}
 
-    /// It is not yet known.
+    /// The proof obligation was not decided.
     ///
-    /// @param why what came first
+    /// @param why the reason, such as a time limit
     record Unknown(String why) implements InductionAnswer {}
 
     /// The answer's name in reports: `holds`, `broken` or `unknown`.

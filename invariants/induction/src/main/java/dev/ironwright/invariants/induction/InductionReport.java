@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Whether invariants are inductive within bounds: three answers and what they rest on.
+/// The result of an induction check: initiation, consecution and implied properties.
 ///
-/// @param instance with the ghost variables only where a claim reads them
-/// @param sizes how many type-correct values each part of a state has
-/// @param states how many type-correct states there are
-/// @param initiation for each invariant, whether it holds initially
-/// @param matrix for each invariant and action, whether a step keeps it; the rows are in the order asked
-/// @param implications for each property, whether the invariants imply it
-/// @param copies where delivery consumes, how often each kind of packets can be in the network
-/// @param problems how many problems the solver was given
-/// @param cancelled true when somebody stopped it
+/// @param instance the checked instance, without ghost variables unless a claim reads them
+/// @param sizes the number of type-correct values of each part of the state
+/// @param states the number of type-correct states
+/// @param initiation whether each invariant holds initially
+/// @param matrix whether each action preserves each invariant, in the order of the request
+/// @param implications whether the invariants imply each property
+/// @param copies on a non-duplicating network, the bound on identical packets by message type
+/// @param problems the number of solver calls
+/// @param cancelled whether the check was cancelled
 public record InductionReport(
         Instance instance,
         List<Size> sizes,
@@ -50,10 +50,10 @@ public record InductionReport(
         copies = List.copyOf(copies);
     }
 
-    /// Whether an invariant is true of every initial state.
+    /// The result of checking that an invariant holds in every initial state.
     ///
-    /// @param failure an initial state that it is false of
-    /// @param undecided why that is not known, when it is not
+    /// @param failure a violating initial state, if any
+    /// @param undecided the reason, if the check did not finish
     public record Initiation(
             String invariant, Optional<Failure> failure, Optional<String> undecided) {
 
@@ -66,16 +66,17 @@ public record InductionReport(
         }
     }
 
-    /// An initial state with the tuple that is false of it.
+    /// An initial state and the instance of an invariant that it violates.
     public record Failure(GlobalState state, Claim tuple) {}
 
-    /// Whether the steps of an action keep an invariant true that all invariants were true before.
+    /// The result of checking that an action preserves an invariant, assuming that all
+    /// invariants hold before the step.
     ///
-    /// @param cases how many combinations of a step and a tuple that it might break were looked at
+    /// @param cases the number of candidate violations examined
     public record Consecution(
             String invariant, String action, InductionAnswer answer, long cases, Duration time) {}
 
-    /// Whether the invariants imply a property.
+    /// The result of checking that the invariants imply a property.
     public record Implication(String property, InductionAnswer answer, Duration time) {}
 
     /// Every answer about steps and properties.
@@ -132,7 +133,7 @@ public record InductionReport(
         });
         for (var each : implications) {
             if (each.answer() instanceof InductionAnswer.Unknown(var why)) {
-                note(all, why, "whether it implies " + each.property());
+                note(all, why, "whether the invariants imply " + each.property());
             }
         }
         return all;

@@ -5,12 +5,12 @@ import dev.ironwright.invariants.induction.budget.Limits;
 
 import java.util.List;
 
-/// What is to be decided.
+/// The inputs of an induction check.
 ///
-/// @param invariants the names of the claims whose conjunction is to be inductive
-/// @param properties the names of the claims that they are to imply
-/// @param limits how much work deciding may take
-/// @param plan how to explore what is reachable
+/// @param invariants the names of the claims whose conjunction must be inductive
+/// @param properties the names of the claims that the invariants must imply
+/// @param limits the size and time limits
+/// @param plan the options of the search that tests whether counterexamples are reachable
 public record InductionRequest(
         List<String> invariants, List<String> properties, Limits limits, Plan plan) {
 

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether invariants are true of every initial state.
+/// Checks the base case of induction: the invariants hold in every initial state.
 record InitiationCheck(Instance instance) {
 
     List<Initiation> of(List<String> invariants) {

@@ -21,8 +21,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// A record in Java that excludes a counterexample, to begin a new invariant with. It can be tried on
-/// states, since it is shown only when it is true of those that are reached.
+/// Generates Java source for a candidate invariant that excludes a counterexample to induction.
+/// The candidate can also be evaluated, so that it is suggested only if no explored state
+/// violates it.
 final class InvariantDraft {
 
     private final JavaText java;
@@ -30,19 +31,23 @@ final class InvariantDraft {
     private final List<Component> components = new ArrayList<>();
     private final Map<Place, HostId> ids = new LinkedHashMap<>();
 
-    /// A component of the record, with what must not be once it and those before it are chosen.
+    /// A quantified variable of a suggested invariant, with the conditions to test once it is
+    /// bound.
     ///
-    /// @param range what it ranges over in a state
+    /// @param range returns the variable's values in a state
     private record Component(
             String name,
             String type,
             Function<GlobalState, List<?>> range,
             List<Condition> conditions) {}
 
-    /// @param contrary the contrary in Java
+    /// One conjunct of the state pattern that a suggested invariant excludes.
+    ///
+    /// @param contrary its negation, as a Java expression
     private record Condition(String contrary, Predicate<List<Object>> test) {}
 
-    /// A place in the record's components where a value is.
+    /// A Java expression over the variables of a suggested invariant, and a function that
+    /// evaluates it.
     private record Place(String text, Function<List<Object>, Object> value) {}
 
     /// @param protocol where the record is to stand
@@ -249,7 +254,7 @@ final class InvariantDraft {
                         .map(action -> "%s would break %s".formatted(action, ask.claim()))
                         .orElseGet(() -> ask.claim() + " would be false");
         return """
-        /// Else %s.
+        /// Excludes states in which %s.
         record %s(%s) implements Invariant {
             @Override
             public boolean holds() {

@@ -2,10 +2,10 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.invariants.induction.solver.CaseSearch;
 
-/// The counterexample that answers a question.
+/// A solver solution that refutes a proof obligation.
 ///
-/// @param found the state that shows it
-/// @param assumed what was assumed when it was found
+/// @param found the counterexample state
+/// @param assumed the induction hypothesis under which it was found
 record QueryResult(ClaimQuery ask, CaseSearch.Result found, BreakingSteps assumed) {
 
     /// The packet of which a second copy is needed for it, or -1.

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Asks all questions in rounds, each for longer than the one before: what can be answered quickly is
-/// answered first, whatever else there is.
+/// Checks the proof obligations of an induction check in rounds with increasing time limits, so
+/// that hard obligations do not delay easy ones.
 final class QuestionRounds {
 
     /// How long one question may take in each round. What was not answered is asked anew, which costs a
@@ -159,7 +159,7 @@ final class QuestionRounds {
             close(
                     result.ask(),
                     new InductionAnswer.Unknown(
-                            "what would break it is excluded by %s, which induction does not know"
+                            ("the counterexample found is excluded by %s, which" + " induction does not support")
                                     .formatted(String.join(", ", excluding))));
         }
     }
@@ -171,7 +171,7 @@ final class QuestionRounds {
         if (needing.isEmpty()) {
             return;
         }
-        listener.on(questions, questions, "packets that are there twice");
+        listener.on(questions, questions, "duplicate packets");
         var kinds =
                 needing.stream()
                         .<Class<?>>map(result -> copying.kind(result.copied()))

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Takes the step of a question from reached states, to see whether it breaks the claim from there.
+/// Confirms that a reachable state reproduces a counterexample to induction, by executing the
+/// action from it. Thread-safe.
 ///
-/// A reached state may be like a counterexample and yet not show it: where delivery consumes, a packet
-/// may not be first in line, or not there twice. For many threads at once.
+/// Matching the counterexample's pattern is not sufficient: the required packet may not be at
+/// the head of its queue, or may lack a second copy.
 final class ReachabilityCheck {
 
     private final StateSpace space;

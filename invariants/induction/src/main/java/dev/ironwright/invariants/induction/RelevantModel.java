@@ -12,8 +12,8 @@ import dev.ironwright.protocols.model.Model;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Leaves out of a model what a question is not about: other claims, and ghost variables that no claim
-/// reads, since no action can see them.
+/// Slices a model for an induction check. Removes the claims that were not requested, and the
+/// ghost variables if no remaining claim reads them.
 record RelevantModel(Instance whole) {
 
     Instance to(InductionRequest question) {
@@ -46,7 +46,7 @@ record RelevantModel(Instance whole) {
     private static void check(ClaimType claim) {
         if (!claim.is(Invariant.class) && !claim.is(Witnessed.class)) {
             throw new InductionException(
-                    "induction is about claims on states: claim=%s. Name one that implements Invariant or Witnessed."
+                    ("induction supports only state invariants, and %s is not one." + " Name a claim that implements Invariant or Witnessed.")
                             .formatted(claim.name()));
         }
     }

@@ -13,10 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds out of which packets there is never a second copy, where delivery consumes.
-///
-/// That is never taken for granted: either every step from a state that satisfies the invariants keeps
-/// it so, or no reachable state has a second copy.
+/// Determines the message types for which a non-duplicating network never contains two
+/// identical packets. This is established either by induction or by exploring all reachable
+/// states.
 final class SecondCopyCheck {
 
     private final StateSpace space;
@@ -32,7 +31,7 @@ final class SecondCopyCheck {
                 if (!seen.add(packet)) {
                     known.put(
                             packet.message().getClass(),
-                            new Copies.Most.Any("an initial state has two"));
+                            new Copies.Most.Any("an initial state has two copies"));
                 }
             }
         }
@@ -68,7 +67,7 @@ final class SecondCopyCheck {
                             });
             if (search.found().isPresent()) {
                 if (whole) {
-                    known.put(kind, new Copies.Most.Any(action + " may send it while it is there"));
+                    known.put(kind, new Copies.Most.Any(action + " may resend the packet while it is in flight"));
                 }
                 return;
             }
@@ -84,7 +83,7 @@ final class SecondCopyCheck {
         known.put(
                 kind,
                 switch (secondCopy) {
-                    case Reach.Reachable _ -> new Copies.Most.Any("a reachable state has two");
+                    case Reach.Reachable _ -> new Copies.Most.Any("a reachable state has two copies");
                     case Reach.Unreachable(long states) -> new Copies.Most.OneWhereExplored(states);
                     case Reach.Unknown(var why) ->
                             new Copies.Most.Any("not all reachable states were explored: " + why);
@@ -121,7 +120,7 @@ final class SecondCopyCheck {
         if (!consumes()) {
             return List.of();
         }
-        var unknown = new Copies.Most.Any("it was not decided");
+        var unknown = new Copies.Most.Any("the check for duplicates did not finish");
         return space.kinds().stream()
                 .map(kind -> new Copies(kind.getSimpleName(), known.getOrDefault(kind, unknown)))
                 .toList();

@@ -1,5 +1,6 @@
-/// Induction within bounds: whether invariants hold initially and are kept by every step from every
-/// type-correct state, reached or not. The constraint solver is used here alone.
+/// Checks inductive invariants on finite instances with a constraint solver. The invariants
+/// must hold initially and be preserved by every step from any type-correct state that
+/// satisfies them, reachable or not. The entry point is [Induction].
 @NullMarked
 package dev.ironwright.invariants.induction;
 

@@ -3,12 +3,12 @@ package dev.ironwright.invariants.advice;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// One thing to do about too many states.
+/// A suggestion for reducing the size of the state space.
 ///
-/// @param what in the imperative, such as `Lower servers from 5 to 3`
-/// @param gain how many times fewer states there are then
-/// @param write what to write in the model, where that is needed
-/// @param change what a search can be given to the same effect; empty where only the model can change
+/// @param what an instruction such as `Lower servers from 5 to 3`
+/// @param gain the expected reduction
+/// @param write the code to add to the model, if any
+/// @param change an override with the same effect; empty if the model must be edited
 public record Advice(
         Kind kind,
         String what,
@@ -22,7 +22,7 @@ public record Advice(
                     .thenComparing(each -> !each.gain.measured())
                     .thenComparing(Advice::what);
 
-    /// What is to be done.
+    /// The techniques that can be suggested for reducing a state space.
     public enum Kind {
         /// Give a field an end that grows without one.
         LIMIT_FIELD("limit-field"),
@@ -49,9 +49,9 @@ public record Advice(
         }
     }
 
-    /// How many times fewer states there are.
+    /// The factor by which a suggestion reduces the number of states.
     ///
-    /// @param factor infinite where there is no end otherwise
-    /// @param measured true when both numbers are known; else the factor is an estimate
+    /// @param factor infinite if the state space is otherwise unbounded
+    /// @param measured whether both state counts are exact rather than estimated
     public record Gain(double factor, boolean measured) {}
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Locale;
 import java.util.Map;
 
-/// Formats advice for people: the same words on the command line and in the window.
+/// Formats suggestions for reducing the state space, for both the terminal and the workbench.
 public final class AdviceWords {
 
     private AdviceWords() {}
@@ -17,11 +17,11 @@ public final class AdviceWords {
     /// Such as `28 times fewer states, measured` or `about 4,900 times fewer states`.
     public static String gain(Advice.Gain gain) {
         if (Double.isInfinite(gain.factor())) {
-            return "it grows without end";
+            return "it grows without bound";
         }
         return gain.measured()
                 ? factor(gain.factor()) + " times fewer states, measured"
-                : "about " + factor(gain.factor()) + " times fewer states, an estimate";
+                : "about " + factor(gain.factor()) + " times fewer states, estimated";
     }
 
     /// With two digits, or all before the point where it is below a thousand.
@@ -44,7 +44,7 @@ public final class AdviceWords {
         advice.change()
                 .map(it ->
                         typed(it.settings(), it.options())
-                                + (checksLess(it) ? " (checks less)" : ""))
+                                + (checksLess(it) ? " (covers fewer behaviours)" : ""))
                 .ifPresent(it -> parts.add("check with " + it));
         return String.join(", and ", parts);
     }
@@ -64,10 +64,10 @@ public final class AdviceWords {
         var found = Words.count(count.census().distinct(), "state");
         var time = Words.duration(count.census().elapsed());
         if (count.complete()) {
-            return "%s, which are all, in %s".formatted(found, time);
+            return "%s (complete) in %s".formatted(found, time);
         }
         return Double.isInfinite(count.states())
-                ? "%s in %s, with no end in sight".formatted(found, time)
-                : "%s in %s, of about %s".formatted(found, time, Words.brief(count.states()));
+                ? "%s in %s, total unknown".formatted(found, time)
+                : "%s in %s, of an estimated %s".formatted(found, time, Words.brief(count.states()));
     }
 }

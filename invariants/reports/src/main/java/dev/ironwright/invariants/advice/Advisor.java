@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Looks for what would make the states fewer, and tries each on a part of them before it is advised.
+/// Finds changes that shrink the state space, such as symmetry or lower bounds, and measures
+/// each with a short search before suggesting it.
 final class Advisor {
 
     /// What gains less is not worth an advice.
@@ -30,7 +31,7 @@ final class Advisor {
     private static final int MOST = 6;
 
     private static final String LATE =
-            "Not everything was tried in this time; a longer --max-time tries more.";
+            "The time limit was reached before all reductions were tried. Increase" + " --max-time to try more.";
 
     /// So many states tell whether a reduction is possible at all.
     private static final long FEW = 10_000;
@@ -102,7 +103,7 @@ final class Advisor {
                     Kind.LIMIT_FIELD,
                     "Limit " + part,
                     new Gain(Double.POSITIVE_INFINITY, false),
-                    Optional.of("a guard in the action that raises it, or a Constraint"),
+                    Optional.of("a guard in the action that increases it, or a Constraint"),
                     Optional.empty());
         }
     }
@@ -118,7 +119,7 @@ final class Advisor {
             reached = gain.get().factor();
             add(
                     Kind.REDUCE,
-                    "Reduce by symmetry from the start",
+                    "Enable symmetry reduction",
                     gain.get(),
                     Optional.empty(),
                     Optional.of(declared));
@@ -128,7 +129,7 @@ final class Advisor {
             var what = "%s interchangeable".formatted(candidate.what());
             var refused =
                     candidate.symmetry() instanceof Setup.Symmetry.OfHosts
-                            ? "To declare " + what + " is not advised."
+                            ? "Declaring " + what + " is not recommended."
                             : "";
             var gain = reduction(refused, change);
             if (gain.isPresent() && gain.get().factor() >= WORTH * reached) {
@@ -148,7 +149,7 @@ final class Advisor {
                 .ifPresent(gain ->
                         add(
                                 Kind.REDUCE,
-                                "Reduce by partial order from the start",
+                                "Enable partial-order reduction",
                                 gain,
                                 Optional.empty(),
                                 Optional.of(change)));
@@ -195,7 +196,7 @@ final class Advisor {
                 change instanceof SearchOverride.Symmetry(var declared) && declared.isEmpty();
         return verified || said
                 ? Optional.empty()
-                : Optional.of("It could not be verified in all states in this time.");
+                : Optional.of("The symmetry could not be verified within the time limit.");
     }
 
     private Optional<StateCount> count(SearchOverride change, Instance within, Plan most) {
@@ -237,7 +238,7 @@ final class Advisor {
                         packets ? Kind.REMOVE_MESSAGE : Kind.REMOVE_FIELD,
                         "Remove %s, which no step and no claim reads".formatted(part.part()),
                         new Gain(part.factor(), estimate.complete()),
-                        Optional.of(packets ? "no send of it" : "the record without it"),
+                        Optional.of(packets ? "the actions without sending this message" : "the record without this field"),
                         Optional.empty());
             }
         }

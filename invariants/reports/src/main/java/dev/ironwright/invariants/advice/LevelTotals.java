@@ -5,7 +5,8 @@ import dev.ironwright.explorer.Progress;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Remembers how many states a breadth-first search found up to each level, and passes its progress on.
+/// A forwarding progress listener that records the cumulative state count at each level of a
+/// breadth-first search.
 final class LevelTotals implements Progress.Listener {
 
     private final Progress.Listener next;

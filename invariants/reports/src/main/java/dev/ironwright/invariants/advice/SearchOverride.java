@@ -7,19 +7,18 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.Map;
 import java.util.Optional;
 
-/// Search overrides: what a search is given instead of what the model or the command line says, so that
-/// the model's file stays as it is.
+/// A change of bounds or reductions that is applied to a search without editing the model.
 public sealed interface SearchOverride {
 
-    /// Another value of a bound.
+    /// Overrides the value of one of the model's bounds.
     record Bound(String name, String value) implements SearchOverride {}
 
-    /// Symmetry reduction from the start.
+    /// Forces symmetry reduction on.
     ///
-    /// @param declared taken for interchangeable as if the setup said so, beside what it does say
+    /// @param declared a symmetry to assume in addition to those that the model declares
     record Symmetry(Optional<Setup.Symmetry> declared) implements SearchOverride {}
 
-    /// Partial-order reduction from the start.
+    /// Forces partial-order reduction on.
     record PartialOrder() implements SearchOverride {}
 
     /// The bounds to set on the command line.

@@ -12,13 +12,13 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// Size report: how many states a protocol has, what makes them many, and what to do about it.
+/// An estimate of a model's state space, with suggestions for reducing it.
 ///
-/// @param whole the protocol as it is
-/// @param growths by how much each bound multiplies the states
-/// @param advice what to do next, in order of gain
-/// @param obstacles why a reduction is not possible, a sentence each
-/// @param explored how the protocol was explored as it is
+/// @param whole the estimate for the unchanged model
+/// @param growths the growth factor of each bound
+/// @param advice the suggestions, most effective first
+/// @param obstacles one sentence for each reduction that cannot be applied
+/// @param explored the state counts of the unchanged model
 public record SizeReport(
         Estimate whole,
         List<Growth> growths,
@@ -32,10 +32,11 @@ public record SizeReport(
         obstacles = List.copyOf(obstacles);
     }
 
-    /// An advice that was followed.
+    /// The result of searching again with a suggested reduction applied.
     ///
-    /// @param passed better ones that only the model's author can follow
-    /// @param after what was found with it in the same time
+    /// @param passed more effective suggestions that were skipped because they require editing
+    ///   the model
+    /// @param after the state counts with the suggestion, under the same time limit
     public record Applied(Advice advice, List<Advice> passed, StateCount after) {
 
         public Applied {

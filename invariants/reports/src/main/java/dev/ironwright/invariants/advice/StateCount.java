@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// State count: how many states were found in a given time.
+/// The state counts of a time-limited search.
 ///
-/// @param complete true when that is all there is
-/// @param states how many there are in all, as far as can be told; else infinite
-/// @param levels how many there are up to each level
-/// @param refusal why a reduction that was asked for was not made; empty when it was, or none was
+/// @param complete whether the search visited all reachable states
+/// @param states the exact or extrapolated total; infinite if unknown
+/// @param levels the cumulative count at each depth
+/// @param refusal the reason why a requested reduction was not applied, if any
 public record StateCount(
         Census census,
         boolean complete,

@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A part of a state that can be given other values, or be thought away: a field, or a type of packets.
+/// A field or message type that can be varied or erased in a state, to test whether the model
+/// depends on it.
 sealed interface StatePart {
 
     /// By its name in an estimate, such as `Acceptor.vote` or `Promise packets`.
@@ -40,9 +41,9 @@ sealed interface StatePart {
     /// @throws IllegalArgumentException when a record rejects that
     Stream<GlobalState> others(GlobalState state);
 
-    /// A type of packets.
+    /// All packets of one message type in a state.
     ///
-    /// @param type the simple name of the message's class
+    /// @param type the simple name of the message class
     record Packets(String type) implements StatePart {
 
         private static final String SUFFIX = " packets";
@@ -66,8 +67,8 @@ sealed interface StatePart {
 
     /// A field of a host's state, or of the shared or ghost variables.
     ///
-    /// @param owner the simple name of the record that has it
-    /// @param values that it may have, of which the first stands for all
+    /// @param owner the simple name of the declaring record
+    /// @param values sampled values; erasing the field sets it to the first one
     record Field(String owner, String name, List<Object> values) implements StatePart {
 
         @Override

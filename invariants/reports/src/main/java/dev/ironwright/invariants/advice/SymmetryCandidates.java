@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What might be interchangeable and is not declared so. Only a search with the declaration tells
-/// whether it is.
+/// Proposes sets of hosts and values that may be symmetric but are not declared so. Each
+/// proposal must be verified by a search.
 final class SymmetryCandidates {
 
     private SymmetryCandidates() {}
 
-    /// What might be declared.
+    /// A proposed symmetry declaration.
     ///
-    /// @param what in words, such as `the hosts of Acceptor`
-    /// @param write the line of the setup, such as `.symmetric(Acceptor.class)`
+    /// @param what a description such as `the hosts of Acceptor`
+    /// @param write the code to add to the setup, such as `.symmetric(Acceptor.class)`
     record Candidate(Setup.Symmetry symmetry, String what, String write) {}
 
     /// The roles of several hosts, and the values that parameters of actions range over.

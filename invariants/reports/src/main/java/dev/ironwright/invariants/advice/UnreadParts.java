@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Finds the parts of a state that nothing reads, by giving them other values: if no step and no claim
-/// answers otherwise in the states of some random walks, nothing depends on them.
+/// Heuristically finds unused fields and message types. It varies each one in states sampled by
+/// random walks, and reports those that affect no action and no claim.
 final class UnreadParts {
 
     private static final int STATES = 200;
@@ -34,7 +34,8 @@ final class UnreadParts {
     private final List<GlobalState> sample;
     private final long end;
 
-    /// What can be told of a state without a part of it.
+    /// The claim results and successors of a state, ignoring the field or message type under
+    /// test.
     private record Answers(
             Optional<String> broken,
             List<String> goals,

@@ -1,5 +1,4 @@
-/// State-space advice: what to do next about too many states, in order of gain. Start at
-/// [dev.ironwright.invariants.advice.SizeReport].
+/// Suggests how to reduce a model's state space, ranked by effect. See [SizeReport].
 @NullMarked
 package dev.ironwright.invariants.advice;
 

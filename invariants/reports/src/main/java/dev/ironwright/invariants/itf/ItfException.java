@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.itf;
 
-/// A file is not a trace in the Informal Trace Format.
+/// Thrown when a file is not a valid trace in the Informal Trace Format (ITF).
 public final class ItfException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

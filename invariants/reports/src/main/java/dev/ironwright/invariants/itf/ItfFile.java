@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.itf;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -29,13 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A trace read from a file of ours.
+/// A trace and its metadata, parsed from an Informal Trace Format file that Ironwright wrote.
 ///
-/// @param loop the place of the state, from 0, from which on the behaviour repeats itself
-/// @param settings the bounds it was found with, as written on the command line
-/// @param network the label of the network, when the file says it
-/// @param verdict the verdict that it shows, such as `violated MutualExclusion`
-/// @param classPath those of the model's libraries that exist on this machine
+/// @param loop for a lasso, the zero-based index of the state where the cycle begins
+/// @param settings the model's bounds, in command-line syntax
+/// @param network the name of the network, if recorded
+/// @param verdict the recorded verdict, such as `violated MutualExclusion`
+/// @param classPath the model's libraries that exist on this machine
 public record ItfFile(
         TraceTree story,
         Optional<Integer> loop,
@@ -110,7 +111,7 @@ public record ItfFile(
             return Integer.valueOf(text);
         }
         throw new ItfException(
-                "a loop begins at a state: loop=%s states=%d".formatted(text, states));
+                "the trace's loop index %s is invalid; expected a state index below %d".formatted(text, states));
     }
 
     private static JsonObject parse(String text) {
@@ -119,14 +120,14 @@ public record ItfFile(
                 return object;
             }
         } catch (JsonParseException e) {
-            throw new ItfException("a trace is a JSON object: " + e.getMessage(), e);
+            throw new ItfException("the trace is not valid JSON: " + Throwables.getRootCause(e).getMessage(), e);
         }
-        throw new ItfException("a trace is a JSON object");
+        throw new ItfException("expected a JSON object at the top level of the trace");
     }
 
     private static TraceTree story(JsonArray states) {
         if (states.isEmpty()) {
-            throw new ItfException("a trace has at least one state: states=0");
+            throw new ItfException("the trace has no states; expected at least one");
         }
         var later = new ArrayList<TraceTree.Moment>();
         for (var json : states.asList().subList(1, states.size())) {
@@ -161,7 +162,7 @@ public record ItfFile(
         for (var each : ItfValues.array(required(object(json), "#map"))) {
             var entry = ItfValues.array(each);
             if (entry.size() != 2) {
-                throw new ItfException("a host has a name and a state: found=" + entry);
+                throw new ItfException("expected a [name, state] pair for a host, but found" + entry);
             }
             hosts.put(ItfValues.text(entry.get(0)), ItfValues.tree(entry.get(1)));
         }
@@ -235,7 +236,7 @@ public record ItfFile(
         var found = json.get(name);
         if (found == null) {
             throw new ItfException(
-                    "not a trace of ours: missing=%s found=%s".formatted(name, json.keySet()));
+                    "not an Ironwright trace: expected the key \"%s\", but found only %s".formatted(name, json.keySet()));
         }
         return found;
     }
@@ -244,6 +245,6 @@ public record ItfFile(
         if (json instanceof JsonObject object) {
             return object;
         }
-        throw new ItfException("an object was expected: found=" + json);
+        throw new ItfException("expected a JSON object in the trace, but found" + json);
     }
 }

@@ -20,10 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes a trace in the Informal Trace Format.
+/// Writes a trace in the Informal Trace Format (ITF).
 ///
-/// The variables are `hosts`, a map from names to states, `network`, and `shared`, `ghost` and
-/// `environment` where the model has them. What happened before a state is in its `#meta`.
+/// The variables are `hosts` (a map from names to states), `network` and, if the model has
+/// them, `shared`, `ghost` and `environment`. Each state's `#meta` describes the step that led
+/// to it.
 public final class ItfTrace {
 
     private static final String DESCRIPTION = "https://apalache-mc.org/docs/adr/015adr-trace.html";

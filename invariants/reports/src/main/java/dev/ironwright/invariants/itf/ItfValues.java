@@ -15,7 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Values as ITF writes them: `{"#bigint":"42"}`, `{"#set":[…]}`, `{"#map":[[k,v],…]}`, and so on.
+/// Converts values to and from the JSON encoding of the Informal Trace Format, such as
+/// `{"#bigint":"42"}`, `{"#set":[…]}` and `{"#map":[[k,v],…]}`.
 public final class ItfValues {
 
     private ItfValues() {}
@@ -70,8 +71,8 @@ public final class ItfValues {
             case JsonPrimitive primitive -> primitive(primitive);
             case JsonArray array -> new Tree.Sequence(trees(array));
             case JsonObject object -> object(object);
-            case JsonNull _ -> throw new ItfException("a value is not null: value=null");
-            default -> throw new ItfException("not a value: value=" + json);
+            case JsonNull _ -> throw new ItfException("expected a value in the trace, but found null");
+            default -> throw new ItfException("expected a value in the trace, but found" + json);
         };
     }
 
@@ -119,7 +120,7 @@ public final class ItfValues {
         for (var each : array) {
             var pair = array(each);
             if (pair.size() != 2) {
-                throw new ItfException("an entry of a map is a key and a value: entry=" + pair);
+                throw new ItfException("expected a [key, value] pair in a #map, but found" + pair);
             }
             entries.add(new Tree.Entry(tree(pair.get(0)), tree(pair.get(1))));
         }
@@ -130,7 +131,7 @@ public final class ItfValues {
         try {
             return new Tree.Whole(new BigInteger(text));
         } catch (NumberFormatException _) {
-            throw new ItfException("a number is whole: number=" + text);
+            throw new ItfException("expected an integer in the trace, but found" + text);
         }
     }
 
@@ -142,13 +143,13 @@ public final class ItfValues {
         if (json instanceof JsonPrimitive primitive) {
             return primitive.getAsString();
         }
-        throw new ItfException("a text was expected: found=" + json);
+        throw new ItfException("expected a string in the trace, but found" + json);
     }
 
     static JsonArray array(JsonElement json) {
         if (json instanceof JsonArray array) {
             return array;
         }
-        throw new ItfException("a list was expected: found=" + json);
+        throw new ItfException("expected an array in the trace, but found" + json);
     }
 }

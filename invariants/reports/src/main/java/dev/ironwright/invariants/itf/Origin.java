@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where a trace comes from: what to check again to find it.
+/// The metadata needed to reproduce a stored trace.
 ///
-/// @param model as named on the command line, without its variant
-/// @param bounds every bound with its value, typed
-/// @param verdict the label of the verdict that it shows, such as `violated`
-/// @param property the claim that it violates
+/// @param model the model's name as on the command line, without the variant
+/// @param bounds the value of every bound
+/// @param verdict the verdict's label, such as `violated`
+/// @param property the violated claim, if any
 /// @param classPath the libraries with which the model was loaded
 public record Origin(
         String model,

@@ -16,10 +16,10 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// Replays a stored trace in a model.
+/// Checks that a stored trace is an execution of a model.
 ///
-/// The model's own states are rendered as a file would hold them and compared with the trace's, so
-/// nothing needs to know how to build a model's values from a file.
+/// The model's states are serialized and compared with the stored ones, so model values never
+/// need to be deserialized.
 public final class Replay {
 
     private final Instance instance;
@@ -30,38 +30,38 @@ public final class Replay {
         this.stepper = new Stepper(instance);
     }
 
-    /// What the model says of a trace.
+    /// The result of replaying a stored trace against a model.
     public sealed interface Answer {
 
-        /// The model can do all of it.
+        /// The entire trace is an execution of the model.
         record Accepted(Trace trace) implements Answer {}
 
-        /// The model does not start so.
+        /// The trace's first state is not an initial state of the model.
         ///
-        /// @param nearest how the trace's initial state differs from the nearest of the model's
+        /// @param nearest its differences from the most similar initial state
         record NoSuchStart(List<Change> nearest) implements Answer {}
 
-        /// The model can follow the trace so far, and cannot take the next step.
+        /// The model accepts a prefix of the trace, but rejects the next step.
         record Refused(Trace sofar, Event event, Reason reason) implements Answer {}
     }
 
-    /// Why a step is refused.
+    /// The reason why the model rejects a step of a stored trace.
     public sealed interface Reason {
 
-        /// A step leads to the state that the trace tells, but another one.
+        /// The model reaches the recorded state, but only by a different step.
         record AnotherStep(List<Event> instead) implements Reason {}
 
-        /// The step is possible but leads elsewhere.
+        /// The recorded step is enabled, but leads to a different state.
         ///
-        /// @param changes how the trace's state differs from where it leads
+        /// @param changes the differences between the model's state and the recorded state
         record AnotherState(Event nearest, List<Change> changes) implements Reason {}
 
-        /// The action is not enabled.
+        /// The recorded action is disabled in the model.
         ///
-        /// @param hosts every host for which it is not, with the reason
+        /// @param hosts the reason for each host
         record NotEnabled(List<Disabled> hosts) implements Reason {}
 
-        /// The model has no such action, or no such host.
+        /// The model does not have the recorded action or host.
         record Unknown() implements Reason {}
     }
 

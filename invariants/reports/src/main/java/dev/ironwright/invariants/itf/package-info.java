@@ -1,4 +1,4 @@
-/// Traces in the Informal Trace Format (`*.itf.json`): written, read, and replayed against a model.
+/// Reads, writes and replays traces in the Informal Trace Format (`*.itf.json`).
 @NullMarked
 package dev.ironwright.invariants.itf;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Writes the command line that does the same as the window, quoted for a shell.
+/// Builds a shell-quoted command line, such as the one that reproduces a run in the workbench.
 public final class CommandLineBuilder {
 
     private static final Pattern PLAIN = Pattern.compile("[\\w./:=,@%+-]+");

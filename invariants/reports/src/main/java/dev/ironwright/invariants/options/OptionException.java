@@ -2,7 +2,7 @@ package dev.ironwright.invariants.options;
 
 import java.util.Optional;
 
-/// An option has a value that makes no sense, alone or beside another option.
+/// Thrown when an option has an invalid value or conflicts with another option.
 public final class OptionException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
@@ -26,7 +26,7 @@ public final class OptionException extends IllegalArgumentException {
     }
 
     static OptionException noSuchValue(String option, String value, String wanted, String reason) {
-        var message = "option has no such value: %s=%s wanted=%s".formatted(option, value, wanted);
+        var message = "invalid value for %s: %s; expected %s".formatted(option, value, wanted);
         return new OptionException(option, reason, message, Optional.empty());
     }
 

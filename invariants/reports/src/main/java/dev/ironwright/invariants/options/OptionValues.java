@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Reads what is written behind an option. All methods refuse with an [OptionException].
+/// Parses option values: counts, durations, memory sizes and choices. All methods throw
+/// [OptionException] for invalid input.
 public final class OptionValues {
 
     private static final Pattern MEMORY = Pattern.compile("(\\d{1,9})([mMgG])");
@@ -26,7 +27,7 @@ public final class OptionValues {
                 return value;
             }
         } catch (NumberFormatException _) {
-            // Told below.
+            // Reported below.
         }
         var range =
                 most == Long.MAX_VALUE
@@ -44,7 +45,7 @@ public final class OptionValues {
         var match = TIME.matcher(text);
         if (!match.matches() || Long.parseLong(match.group(1)) == 0) {
             throw OptionException.noSuchValue(
-                    option, text, "a time such as 500ms, 60s, 5m or 1h", "such as 60s, 5m or 1h");
+                    option, text, "a duration such as 500ms, 60s, 5m or 1h", "such as 60s, 5m or 1h");
         }
         var number = Long.parseLong(match.group(1));
         var time =
@@ -56,7 +57,7 @@ public final class OptionValues {
                 };
         if (time.compareTo(LONGEST) > 0) {
             throw OptionException.noSuchValue(
-                    option, text, "a time of at most 8760h, which is a year");
+                    option, text, "a duration of at most 8760h (one year)");
         }
         return time;
     }

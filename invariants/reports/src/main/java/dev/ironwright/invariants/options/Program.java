@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.options;
 
-/// How one starts Ironwright: `./ironwright` in a checkout, `ironwright` where it is installed.
+/// The command name to show in messages: `./ironwright` in a source checkout, or `ironwright`
+/// in an installation.
 public final class Program {
 
     private static final String CHECKOUT = "./ironwright";

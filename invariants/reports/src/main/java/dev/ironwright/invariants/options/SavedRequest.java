@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a checkpoint keeps of the command that began the search: the words after `check`, so that
-/// `resume` can ask for the same.
+/// The arguments of the `check` command that created a checkpoint, stored so that `resume` can
+/// reuse them.
 ///
-/// @param words the model, then options with their values
+/// @param words the model, followed by the options and their values
 public record SavedRequest(List<String> words) {
 
     /// Earlier versions also kept a time without its unit.

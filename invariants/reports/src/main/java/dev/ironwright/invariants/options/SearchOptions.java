@@ -15,9 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The options of a search by their names on the command line, such as `--max-time`. They make the
-/// [plan][#plan], and the command that does the same is written from [them][#flags]: whoever takes the plan
-/// from here runs what that command runs.
+/// The options of a search, keyed by their command-line names, such as `--max-time`.
+///
+/// Both the [plan][#plan] and the [equivalent command][#flags] are derived from this object, so
+/// a displayed command always matches the search that runs.
 public final class SearchOptions {
 
     /// The option that keeps a search in a folder.
@@ -200,17 +201,16 @@ public final class SearchOptions {
         if (!isPlain(plan)) {
             throw OptionException.conflict(
                     option,
-                    "goes breadth-first only",
-                    "%s goes breadth-first from the initial states only: --search=%s"
-                            .formatted(option, plan.order().label()),
-                    "Leave out --search and --from, or " + option + ".");
+                    "requires breadth-first search",
+                    option + " requires a breadth-first search from the initial states",
+                    "Remove --search and --from, or remove " + option + ".");
         }
         if (plan.partialOrder() == Plan.PartialOrder.ON) {
             throw OptionException.conflict(
                     option,
-                    "leaves no steps out",
-                    option + " leaves no steps out: --por=on",
-                    "Leave out --por or " + option + ".");
+                    "does not support partial-order reduction",
+                    option + " cannot be combined with --por on",
+                    "Remove --por or " + option + ".");
         }
     }
 
@@ -225,9 +225,9 @@ public final class SearchOptions {
             var other = others.isEmpty() ? "--symmetry" : others.getFirst();
             throw OptionException.conflict(
                     CLUSTER,
-                    "does not go with " + other,
-                    "a search on a cluster does not know this option: " + other,
-                    "Leave out %s, or %s.".formatted(other, CLUSTER));
+                    "cannot be combined with " + other,
+                    "--cluster cannot be combined with " + other,
+                    "Remove %s or %s.".formatted(other, CLUSTER));
         }
         return unreduced(plan);
     }
@@ -237,11 +237,9 @@ public final class SearchOptions {
         if (plan.symmetry() == Plan.Symmetry.ON) {
             throw OptionException.conflict(
                     "--symmetry",
-                    "reduced breadth-first only",
-                    "symmetry is reduced breadth-first from the initial states only:"
-                            + " --symmetry=on --search="
-                            + plan.order().label(),
-                    "Leave out --symmetry, or --search and --from.");
+                    "requires breadth-first search",
+                    "--symmetry on requires a breadth-first search from the initial states",
+                    "Remove --symmetry, or remove --search and --from.");
         }
         return plan.withSymmetry(Plan.Symmetry.OFF);
     }
@@ -250,10 +248,9 @@ public final class SearchOptions {
         if (plan.order() != Order.BREADTH_FIRST || has("--goal")) {
             throw OptionException.conflict(
                     "--keep-going",
-                    "goes breadth-first only",
-                    "--keep-going finds shortest traces to what breaks, breadth-first: --search="
-                            + plan.order().label(),
-                    "Leave out --search and --goal, or --keep-going.");
+                    "requires breadth-first search",
+                    "--keep-going requires a breadth-first search without --goal",
+                    "Remove --search and --goal, or remove --keep-going.");
         }
         return plan.withKeepGoing(true);
     }

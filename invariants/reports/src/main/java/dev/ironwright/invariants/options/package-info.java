@@ -1,5 +1,5 @@
-/// The options of a search, for all that take them: the command line, checkpoints and the window. Start
-/// at [dev.ironwright.invariants.options.SearchOptions].
+/// Parses and validates the search options shared by the command line, the workbench and
+/// checkpoints. See [SearchOptions].
 @NullMarked
 package dev.ironwright.invariants.options;
 

@@ -12,8 +12,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Leads arrows from host to host, round the others, and finds a place for each label where nothing else
-/// is written.
+/// Routes packet arrows around the hosts in a state picture, and positions their labels without
+/// overlap.
 final class ArrowRouter {
 
     /// How far a route goes aside, as part of its length.

@@ -9,13 +9,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Writes a sequence diagram as text that other programs draw: a packet stands where it ends.
+/// Exports a sequence diagram as Mermaid or PlantUML source. Each packet appears at the step
+/// that receives or drops it.
 final class DiagramText {
 
     private final Sequence sequence;
     private final Language language;
 
-    /// What Mermaid and PlantUML write differently.
+    /// The syntax templates and escaping function for Mermaid or PlantUML.
     private record Language(
             String begin,
             String lane,

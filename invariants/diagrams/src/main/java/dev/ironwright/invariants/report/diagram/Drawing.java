@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
-/// Something that is drawn as a whole, on paper as on a slide.
+/// A fixed-size graphic that can be rendered with any [Pen].
 public interface Drawing {
 
     double width();

@@ -8,11 +8,11 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// An execution to show to others.
+/// A trace prepared for export, with its states, sequence diagram and pictures.
 ///
-/// @param title what it shows, such as `paxos violates Agreement`
-/// @param about more lines of that, such as the command that finds it again
-/// @param pictures the states as the author of the protocol has drawn them; empty when nobody has
+/// @param title a heading such as `paxos violates Agreement`
+/// @param about additional lines, such as the command that reproduces the trace
+/// @param pictures the model's custom picture of each state; empty if it defines none
 public record Execution(
         String title,
         List<String> about,

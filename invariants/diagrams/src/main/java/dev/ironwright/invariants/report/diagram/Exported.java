@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Something that can be saved in files of several kinds, to show it to others.
+/// A diagram or trace, together with the file formats in which it can be exported.
 public record Exported<T>(FileFormats<T> formats, T content) {
 
     /// What writes the file, when its name says one of the kinds. May take long.

@@ -9,12 +9,12 @@ import dev.ironwright.invariants.report.Seal;
 import java.util.List;
 import java.util.function.Function;
 
-/// A kind of file that shows something to others, known by how its name ends.
+/// An export format, identified by file name extension.
 ///
-/// @param <T> what is in the file
-/// @param title what it is called in a list of kinds of files
-/// @param writer makes the content of the file
-/// @param endings how the names of such files end, without the dot; the first is the usual one
+/// @param <T> the type of the exported content
+/// @param title the name shown in a file chooser
+/// @param writer serializes the content
+/// @param endings the extensions, without the dot; the first is the default
 public record FileFormat<T>(String title, Function<T, byte[]> writer, List<String> endings) {
 
     public FileFormat {

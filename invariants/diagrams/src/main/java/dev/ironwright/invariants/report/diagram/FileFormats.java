@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The kinds of files in which one thing can be shown to others.
+/// The export formats available for one type of content.
 public record FileFormats<T>(List<FileFormat<T>> all) {
 
     private static final String MERMAID = "%%%% %s";
@@ -23,8 +23,8 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
     public static final FileFormats<Drawing> DRAWING =
             new FileFormats<>(
                     List.of(
-                            FileFormat.text("Drawing", "<!-- %s -->", SvgPen::svg, "svg"),
-                            new FileFormat<>("Picture", PngFile::of, List.of("png")),
+                            FileFormat.text("SVG image", "<!-- %s -->", SvgPen::svg, "svg"),
+                            new FileFormat<>("PNG image", PngFile::of, List.of("png")),
                             new FileFormat<>("PDF", PdfFile::of, List.of("pdf"))));
 
     /// Those of an execution: the sequence diagram, or a page that a browser shows and that needs nothing
@@ -34,7 +34,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
                     ImmutableList.<FileFormat<Execution>>builder()
                             .add(
                                     FileFormat.text(
-                                            "Page for a browser",
+                                            "HTML page",
                                             "<!-- %s -->",
                                             TracePage::of,
                                             "html",
@@ -63,7 +63,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
                             it -> StateText.mermaid(it.machine()),
                             it -> StateText.plantUml(it.machine())));
 
-    /// A state machine with the way of an execution through it.
+    /// A state machine and the path of a trace through it.
     public record WalkedMachine(StateMachine machine, TracePath path) {}
 
     public FileFormats {

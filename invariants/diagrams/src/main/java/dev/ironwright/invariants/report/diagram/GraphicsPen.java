@@ -11,7 +11,7 @@ import java.awt.geom.Point2D;
 import java.awt.geom.RoundRectangle2D;
 import java.util.List;
 
-/// Draws with Java's graphics, into whatever they draw into.
+/// A [Pen] that draws on a [Graphics2D], for PNG and PDF output.
 final class GraphicsPen implements Pen {
 
     private final Graphics2D g;

@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The operations of clients over time, before they have coordinates.
+/// The content of a timeline of client operations, before layout.
 ///
-/// @param length how many invocations and returns there are
+/// @param length the total number of invocation and response events
 public record HistoryDiagram(int clients, int length, List<Operation> operations) {
 
-    /// An operation of a client.
+    /// One client operation, as an interval on the timeline.
     ///
-    /// @param begin the place of its invocation among all events
-    /// @param end the place of its return; empty while it waits
-    /// @param stuck true when no order of the operations explains what it returned
+    /// @param begin the index of its invocation event
+    /// @param end the index of its response event; empty if it is pending
+    /// @param stuck whether its response makes the history non-linearizable
     public record Operation(int client, String text, int begin, OptionalInt end, boolean stuck) {}
 
     public HistoryDiagram {

@@ -6,9 +6,9 @@ import dev.ironwright.protocols.Colour;
 import java.awt.geom.Point2D;
 import java.util.List;
 
-/// Draws the operations of clients: time goes from left to right, and each client has a line.
+/// Draws client operations as bars on a horizontal timeline, with one row per client.
 ///
-/// @param colours those of paper, or of a dark window
+/// @param colours the light or dark palette
 public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) implements Drawing {
 
     private static final double MARGIN = 16;

@@ -5,7 +5,8 @@ import dev.ironwright.invariants.report.diagram.HistoryDiagram.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes the operations of clients as text that other programs draw; time is counted in events.
+/// Exports a timeline of client operations as Mermaid or PlantUML source, with one time unit
+/// per event.
 final class HistoryText {
 
     private HistoryText() {}

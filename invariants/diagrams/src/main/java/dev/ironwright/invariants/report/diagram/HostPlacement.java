@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds a place for each subject of some states, so that nothing lies on anything else and a subject
-/// stays where it is from state to state.
+/// Positions the hosts and variables in a series of state pictures, without overlap and
+/// consistently across states.
 ///
-/// What has a cell of the grid stands in it; the hosts of a role that are on a ring form one; the others
-/// stand side by side, role by role. These groups stand one below the other.
+/// Items use the grid cell or ring that the model specifies; the others form one row per role.
+/// The grid, rings and rows are stacked vertically.
 final class HostPlacement {
 
     /// A row is broken before it gets wider.
@@ -26,10 +26,10 @@ final class HostPlacement {
     /// The room between the lines of a list.
     private static final double LINES = 22;
 
-    /// A subject with the room that it takes in any state.
+    /// A host or variable in a picture, with its maximum size over all states.
     record Framed(Subject subject, double width, double height) {}
 
-    /// What is placed in one way.
+    /// The items that are laid out together as one grid, ring or row.
     private record Group(String name, List<Framed> members) {}
 
     private final Map<Subject, Framed> frames;

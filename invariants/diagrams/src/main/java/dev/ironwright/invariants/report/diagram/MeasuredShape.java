@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A shape with the room that it takes.
+/// A shape of a state picture, with its computed size.
 ///
-/// @param lines its text, cut where it is very long
+/// @param lines the lines of its label, truncated if very long
 record MeasuredShape(
         Shape shape, List<String> lines, double width, double height, List<MeasuredShape> parts) {
 
@@ -23,8 +23,8 @@ record MeasuredShape(
     private static final double SMALLEST_BOX = 28;
     private static final double SMALLEST_CIRCLE = 46;
 
-    /// The boxes of a row are equally large, in all hosts of a role and in all states: so the entries of
-    /// logs stand below each other, and stay where they are.
+    /// Measures shapes. The boxes of a row get the same size for all hosts of a role and in all
+    /// states, so that entries such as log slots stay aligned.
     static final class Ruler {
 
         private final Map<String, double[]> cells = new HashMap<>();

@@ -13,10 +13,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Writes a drawing as a PDF with one page of its size.
-///
-/// Its font is embedded, and text can be searched and copied. What that font does not have is drawn as
-/// shapes, so that it is seen everywhere.
+/// Exports a drawing as a single-page PDF with an embedded font and searchable text. Characters
+/// that the font lacks are drawn as outlines.
 final class PdfFile {
 
     /// A pixel in points.

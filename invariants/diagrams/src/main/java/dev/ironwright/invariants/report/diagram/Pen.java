@@ -4,12 +4,13 @@ import java.awt.Color;
 import java.awt.geom.Point2D;
 import java.util.List;
 
-/// What a picture is drawn with. Lengths are pixels, and `y` grows downwards.
+/// The drawing primitives that each output format implements. Coordinates are in pixels, and
+/// `y` increases downwards.
 public interface Pen {
 
-    /// How a text is written.
+    /// A text style.
     ///
-    /// @param anchor where its `x` is: 0 at its beginning, 0.5 in its middle, 1 at its end
+    /// @param anchor the horizontal alignment: 0 for left, 0.5 for centre, 1 for right
     record Type(double size, boolean bold, double anchor, Color colour) {}
 
     void line(Point2D from, Point2D to, double width, boolean dashed, Color colour);
@@ -30,6 +31,6 @@ public interface Pen {
     /// @param whole what it is short for, or the same text
     void text(String text, Point2D at, Type type, String whole);
 
-    /// A rectangle.
+    /// A rectangle, given by its top-left corner and its size in pixels.
     record Bounds(double x, double y, double width, double height) {}
 }

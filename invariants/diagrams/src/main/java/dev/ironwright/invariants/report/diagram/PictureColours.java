@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// The colours of a picture on paper, or in a dark window.
+/// A light or dark colour palette for diagrams.
 ///
-/// @param surface behind everything
-/// @param plain of a shape that names no colour
+/// @param surface the background colour
+/// @param plain the shades for shapes that specify no colour
 public record PictureColours(
         Color surface,
         Color text,
@@ -21,11 +21,11 @@ public record PictureColours(
         Map<Colour, Shade> colours,
         List<Color> roles) {
 
-    /// A colour as it is seen.
+    /// The shades of one palette colour.
     ///
-    /// @param strong its border, and all of what stands out
-    /// @param pale behind text
-    /// @param onStrong text on the first
+    /// @param strong for borders and emphasized fills
+    /// @param pale for backgrounds behind text
+    /// @param onStrong for text on a `strong` fill
     public record Shade(Color strong, Color pale, Color onStrong) {}
 
     public static final PictureColours LIGHT =

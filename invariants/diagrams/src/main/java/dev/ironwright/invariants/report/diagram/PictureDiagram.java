@@ -5,9 +5,9 @@ import dev.ironwright.invariants.report.picture.StatePicture;
 import java.awt.geom.Point2D;
 import java.util.List;
 
-/// The picture of a state with a place for everything: no text lies on another.
+/// A picture of a state after layout, with coordinates for all shapes, names and arrows.
 ///
-/// @param arrows those of packets, from edge to edge; drawn below the shapes
+/// @param arrows the polylines of the packets, drawn behind the shapes
 public record PictureDiagram(
         double width,
         double height,
@@ -18,15 +18,15 @@ public record PictureDiagram(
     /// How high the name of a host is, above its shape.
     static final double NAME = 20;
 
-    /// A shape and where it is.
+    /// A shape and the coordinates of its top-left corner.
     ///
-    /// @param onArrow true of what packets say
+    /// @param onArrow whether the shape is the label of a packet's arrow
     record Placed(MeasuredShape shape, double x, double y, boolean onArrow) {}
 
-    /// The name of a host.
+    /// The positioned name label of a host.
     ///
-    /// @param role the place of its role in the setup, for its colour
-    /// @param anchor where `x` is: 0 at its beginning, 0.5 in its middle
+    /// @param role the index of the host's role, which selects the colour
+    /// @param anchor the horizontal alignment: 0 for left, 0.5 for centre
     record Name(String name, int role, double x, double y, double anchor) {}
 
     public PictureDiagram {

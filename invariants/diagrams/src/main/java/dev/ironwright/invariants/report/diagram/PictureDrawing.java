@@ -9,9 +9,9 @@ import java.awt.Color;
 import java.awt.geom.Point2D;
 import java.util.List;
 
-/// Draws the picture of a state.
+/// Renders a laid-out picture of a state with a [Pen].
 ///
-/// @param colours those of paper, or of a dark window
+/// @param colours the light or dark palette
 public record PictureDrawing(PictureDiagram diagram, PictureColours colours) implements Drawing {
 
     private static final double FIRM = 1.4;

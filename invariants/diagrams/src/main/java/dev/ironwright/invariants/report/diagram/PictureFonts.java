@@ -8,7 +8,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The fonts of pictures: Roboto, and for what it does not have, such as Chinese, one of the system.
+/// Provides the bundled Roboto font for diagrams, with a system font as the fallback for
+/// characters that it lacks, such as Chinese.
 final class PictureFonts {
 
     private static final String FOLDER = "/com/formdev/flatlaf/fonts/roboto/";
@@ -17,7 +18,7 @@ final class PictureFonts {
 
     private PictureFonts() {}
 
-    /// A piece of a text in one font.
+    /// A run of text that is drawn in a single font.
     record Run(String text, Font font) {}
 
     /// A text in pieces, each with a font that has its letters.
@@ -46,7 +47,7 @@ final class PictureFonts {
         var name = FOLDER + (bold ? "Roboto-Bold.ttf" : "Roboto-Regular.ttf");
         var file = PictureFonts.class.getResourceAsStream(name);
         if (file == null) {
-            throw new IllegalStateException("a font is missing: file=" + name);
+            throw new IllegalStateException("the bundled font " + name + " is missing; reinstall Ironwright");
         }
         return file;
     }
@@ -55,7 +56,7 @@ final class PictureFonts {
         try (var file = file(bold)) {
             return Font.createFont(Font.TRUETYPE_FONT, file);
         } catch (FontFormatException e) {
-            throw new IllegalStateException("a font is damaged: bold=" + bold, e);
+            throw new IllegalStateException("the bundled Roboto font is corrupt; reinstall Ironwright", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Lays out the pictures of some states together, so that nothing jumps from state to state.
+/// Lays out the pictures of a trace's states together, so that items keep their positions from
+/// one state to the next.
 final class PictureLayout {
 
     private static final double MARGIN = 16;

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 
 import javax.imageio.ImageIO;
 
-/// Writes a drawing as a picture of the kind PNG.
+/// Exports a drawing as a PNG image.
 final class PngFile {
 
     /// Pictures of more pixels do not open everywhere.

@@ -4,33 +4,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// A sequence diagram, before it has coordinates: lanes from left to right, steps from top to bottom.
+/// The content of a sequence diagram, before layout: one lane per host and one row per step.
 ///
-/// @param rows one for each state; row 0 is the initial state, row i the i-th step
-/// @param beside what the specification does at the steps, in a lane of its own
-/// @param loop the row that the last one leads back to, when it goes on for ever
+/// @param rows one per state; the first is the initial state
+/// @param beside the corresponding steps of a refined specification, shown in a separate lane
+/// @param loop for a lasso, the row that the last row returns to
 public record Sequence(
         List<Lane> lanes, List<Row> rows, List<Arrow> arrows, List<Row> beside, OptionalInt loop) {
 
     public static final Sequence EMPTY = new Sequence(List.of(), List.of(), List.of());
 
-    /// A host, or the shared variables.
+    /// A lifeline of a sequence diagram: a host or the shared variables.
     ///
-    /// @param role the place of its role in the setup, for its colour
+    /// @param role the index of the host's role, which selects the colour
     public record Lane(String name, int role) {}
 
-    /// A step.
+    /// One step in a sequence diagram.
     ///
-    /// @param lane whose step it is; -1 for the initial state and for the network's steps
+    /// @param lane the lane of the acting host; -1 for the initial state and for environment
+    ///   steps
     public record Row(int index, int lane, String title) {}
 
-    /// A packet on its way, or a write to the shared variables.
+    /// An arrow in a sequence diagram: a packet, or a write to the shared variables.
     ///
-    /// @param sentAt the row of the step that sent it
-    /// @param endsAt the row where it ends; the row after the last when it never does
+    /// @param sentAt the row of the sending step
+    /// @param endsAt the row where the arrow ends; one past the last row if it is still in
+    ///   flight
     public record Arrow(String label, int from, int sentAt, int to, int endsAt, Fate fate) {}
 
-    /// How a packet ended.
+    /// The outcome of a packet in a trace, which determines the style of its arrow.
     public enum Fate {
         /// A step received it.
         RECEIVED,

@@ -27,14 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the arrows of a sequence diagram: for every packet, the step that sent it and the step
-/// that ended it.
-///
-/// A trace says what each step received, not which of several equal packets it was: the one that
-/// has been under way longest is taken.
+/// Builds a sequence diagram from a trace by matching each receive or loss with its send. Among
+/// identical packets in flight, the oldest is matched.
 public final class Sequencer {
 
-    /// Says whether an action looks at a message of its inbox.
+    /// Tests whether an action reads a given message from its inbox.
     @FunctionalInterface
     private interface Reads {
         boolean reads(Action<?> action, Message message);
@@ -133,7 +130,7 @@ public final class Sequencer {
                         });
             }
             case Step.Duplicate(var packet, var _) -> {
-                rows.add(new Row(row, -1, "the network doubles a packet"));
+                rows.add(new Row(row, -1, "the network duplicates a packet"));
                 fly(packet, row);
             }
             case Step.Environmental environmental ->

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Lays out the picture of one state: hosts and values in their frames, then arrows for the packets
-/// between them.
+/// Lays out the picture of one state: positions hosts and variables in their assigned areas,
+/// then routes the packet arrows.
 final class SingleStateLayout {
 
     private static final int MOST_MESSAGES = 4;

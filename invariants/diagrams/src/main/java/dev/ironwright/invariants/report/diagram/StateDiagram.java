@@ -6,11 +6,11 @@ import dev.ironwright.invariants.report.machine.StateMachine;
 import java.awt.geom.Point2D;
 import java.util.List;
 
-/// A state machine with a place for everything: nothing lies on anything else.
+/// A state machine diagram after layout, with coordinates for all nodes and edges.
 ///
-/// @param boxes one for each node of the machine, in the same order
-/// @param lines one for each edge of the machine, in the same order
-/// @param starts the lines from the dots at which initial nodes begin
+/// @param boxes one per node of the machine, in the same order
+/// @param lines one per edge of the machine, in the same order
+/// @param starts the arrows that mark the initial nodes
 public record StateDiagram(
         StateMachine machine,
         double width,
@@ -27,17 +27,17 @@ public record StateDiagram(
     /// The room around the text in a node.
     public static final double PADDING = 10;
 
-    /// What a node says.
+    /// The bounds and text of a node in a state machine diagram.
     ///
-    /// @param title the values of its fields
-    /// @param staying what happens in it without a change, or that there is more of that
+    /// @param title the values of the node's fields
+    /// @param staying the labels of its self-loops, possibly truncated
     public record Box(Bounds at, List<String> title, List<String> staying) {}
 
-    /// A line from one node to another, with an arrow at its end.
+    /// An edge of a state machine diagram, drawn as a polyline with an arrowhead.
     ///
-    /// @param points its corners
-    /// @param label its lines of text; empty where there are none
-    /// @param labelAt the room for them
+    /// @param points the vertices of the polyline
+    /// @param label the lines of the label, if any
+    /// @param labelAt the bounds of the label
     public record Line(List<Point2D> points, List<String> label, Bounds labelAt) {
 
         /// The corners of the arrow at its end.

@@ -9,7 +9,7 @@ import java.awt.geom.Point2D;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Draws a state machine as one looks at it on paper or a slide; the way of an execution is blue.
+/// Renders a state machine diagram for export, with the path of a trace highlighted in blue.
 final class StateDrawing implements Drawing {
 
     private static final Color INK = new Color(0x24292f);

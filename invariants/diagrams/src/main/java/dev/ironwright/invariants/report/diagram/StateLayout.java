@@ -28,7 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Places the nodes of a state machine in layers, with room for each label.
+/// Lays out a state machine diagram with the layered algorithm of the Eclipse Layout Kernel.
 final class StateLayout {
 
     private static final int MOST_LINES = 6;

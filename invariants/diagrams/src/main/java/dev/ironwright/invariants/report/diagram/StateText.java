@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Writes a state machine as text that other programs draw; both write transitions in the same way.
+/// Exports a state machine as Mermaid or PlantUML source.
 final class StateText {
 
     private final StateMachine machine;

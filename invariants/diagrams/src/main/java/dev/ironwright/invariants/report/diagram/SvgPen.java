@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Draws into a picture of the kind SVG.
+/// A [Pen] that produces SVG markup.
 final class SvgPen implements Pen {
 
     private final StringBuilder content = new StringBuilder();

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
-/// How wide text is, before anybody knows with which font it will be shown.
+/// Estimates an upper bound for the width of text, without knowing the font.
 final class TextWidth {
 
     private static final String NARROW = "iljtfrI.,:;|'()[] ";

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// An execution as one page of HTML: steps, diagram and states.
+/// Exports a trace as a self-contained HTML page with its steps, sequence diagram and states.
 final class TracePage {
 
     private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");

@@ -1,4 +1,5 @@
-/// Sequence diagrams of executions, and the files that others can look at: pages, pictures and text.
+/// Lays out sequence diagrams, state machines, client timelines and state pictures, and exports
+/// them as SVG, PNG, PDF, HTML, Mermaid or PlantUML.
 @NullMarked
 package dev.ironwright.invariants.report.diagram;
 

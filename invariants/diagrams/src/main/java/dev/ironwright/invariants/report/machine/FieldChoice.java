@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Finds the fields by which a host is a small state machine: what an author made an enum or a kind of
-/// record is what they would draw, then what is true or false, then numbers. What no step changes tells
-/// hosts apart, and not their states.
+/// Selects the fields of a host's state that give a small, readable state machine diagram. It
+/// prefers enums and record variants, then booleans, then other values, and ignores constant
+/// fields.
 final class FieldChoice {
 
     /// As many states as one takes in at a glance.

@@ -2,11 +2,11 @@ package dev.ironwright.invariants.report.machine;
 
 import java.util.Comparator;
 
-/// What a transition is labelled with.
+/// The label of a transition in a state machine diagram.
 ///
-/// @param action the name of the action, or what a fault does, such as `crashes`
-/// @param message the type of the message that it receives or reads; empty when there is none
-/// @param fault true when no action of the model does it
+/// @param action the name of the action, or a fault such as `crashes`
+/// @param message the message type that it receives or reads; empty if there is none
+/// @param fault whether the environment causes the transition
 public record Label(String action, String message, boolean fault) implements Comparable<Label> {
 
     private static final Comparator<Label> ORDER =

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the hosts of one role did in a search: their states, and the steps between them.
+/// The local states and transitions that a search found for the hosts of one role.
 final class LocalSteps {
 
     private final Map<Object, Integer> ids = new HashMap<>();
@@ -19,12 +19,12 @@ final class LocalSteps {
     private final Set<LocalStep> steps = new LinkedHashSet<>();
     private final Set<Start> starts = new LinkedHashSet<>();
 
-    /// A step between two states.
+    /// A transition between two local states of a host.
     ///
-    /// @param host the place of the host in its role
+    /// @param host the index of the host within its role
     record LocalStep(int host, int from, int to, Label label) {}
 
-    /// A state in which a host begins.
+    /// A host and one of its initial states, as indices.
     record Start(int host, int state) {}
 
     void start(int host, Object state) {

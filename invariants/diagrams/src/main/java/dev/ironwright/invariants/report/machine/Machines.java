@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// The state machines of a searched protocol: one for each role, each host, and the shared variables.
-/// Start here.
+/// Derives state machines from the results of a search: one for each role, each host, the
+/// shared variables and, if it is small, the whole system.
 public final class Machines {
 
     /// The name of the shared variables as a subject.
@@ -209,7 +209,7 @@ public final class Machines {
         }
         var role = host(subject).map(HostId::role).orElse(subject);
         return Optional.ofNullable(byRole.get(role))
-                .orElseThrow(() -> new IllegalArgumentException("no such host: " + subject));
+                .orElseThrow(() -> new IllegalArgumentException("unknown host or role: " + subject));
     }
 
     private Optional<HostId> host(String subject) {

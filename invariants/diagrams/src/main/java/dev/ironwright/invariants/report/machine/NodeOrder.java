@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Orders nodes as one gets to know them: the initial ones, then those that a step leads to, and so on.
-/// So a machine looks the same after every search, whatever was found first.
+/// Sorts the nodes of a state machine in a canonical breadth-first order, so that its diagram
+/// does not depend on the search order.
 final class NodeOrder {
 
     private final List<Node> nodes;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Puts states into nodes by the values of the chosen fields.
+/// Merges the states that agree on the selected fields into the nodes of a state machine.
 final class Nodes {
 
     private final LocalSteps steps;
@@ -17,7 +17,7 @@ final class Nodes {
     private final Map<Integer, Building> byState = new HashMap<>();
     private final Map<Map<String, Tree>, Building> byValues = new LinkedHashMap<>();
 
-    /// A node that grows.
+    /// A state machine node under construction.
     static final class Building {
 
         final int place;

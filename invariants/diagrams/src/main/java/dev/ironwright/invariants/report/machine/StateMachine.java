@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
-/// A host as a state machine. States that are equal in the chosen fields are one node.
+/// The transition graph of a host, projected onto selected fields of its state.
 ///
-/// @param subject whose it is, such as `server` or `server2`
-/// @param fields the chosen ones
-/// @param nodes the initial ones first
-/// @param edges at most one between two nodes in each direction, and none from a node to itself
-/// @param states how many states of the host the nodes stand for
+/// @param subject the role or host, such as `server` or `server2`
+/// @param fields the selected fields
+/// @param nodes the nodes, initial ones first
+/// @param edges at most one per ordered pair of nodes, excluding self-loops
+/// @param states the number of local states that the nodes represent
 public record StateMachine(
         String subject, List<String> fields, List<Node> nodes, List<Edge> edges, int states) {
 
@@ -25,12 +25,12 @@ public record StateMachine(
 
     private static final int LONG_LINE = 60;
 
-    /// One or more states of the host.
+    /// A state machine node: all states of a host that agree on the selected fields.
     ///
-    /// @param values those of the chosen fields
-    /// @param states how many states they are
-    /// @param initial true when a host may begin there
-    /// @param staying the steps after which the chosen fields are as before
+    /// @param values the values of those fields
+    /// @param states the number of states represented
+    /// @param initial whether one of them is an initial state
+    /// @param staying the labels of the self-loops
     public record Node(
             Map<String, Tree> values, int states, boolean initial, SortedSet<Label> staying) {
 
@@ -63,7 +63,8 @@ public record StateMachine(
         }
     }
 
-    /// The steps that lead from one node to another, by their places in [#nodes].
+    /// The transitions from one node of a state machine to another, with the nodes given as
+    /// indices.
     public record Edge(int from, int to, SortedSet<Label> steps) {}
 
     public StateMachine {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// The states of a whole small system, and the steps between them.
+/// Builds the global state graph of a model that is small enough to display.
 final class SystemSteps {
 
     /// Nobody looks at a graph of more.

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The way that an execution takes through a state machine.
+/// The path of a trace through a state machine diagram.
 ///
-/// @param positions one for each state of the execution
+/// @param positions one per state of the trace
 public record TracePath(List<Position> positions) {
 
     public static final TracePath NONE = new TracePath(List.of());
 
-    /// Where the hosts are.
+    /// The nodes and edges of a state machine diagram to highlight for one state of a trace.
     ///
-    /// @param places the place of each host's node; without those that are in no node
-    /// @param taken the places of the edges that the step before this state took
+    /// @param places the node index of each host that has a matching node
+    /// @param taken the indices of the edges traversed by the preceding step
     public record Position(Map<String, Integer> places, Set<Integer> taken) {}
 
     public TracePath {

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The fields of a state by name; those of a record in it too, such as `replica.ballot`.
+/// Flattens a state into a map from field paths, such as `replica.ballot`, to values.
 final class Values {
 
     /// What kind of record a state is, where there are several.

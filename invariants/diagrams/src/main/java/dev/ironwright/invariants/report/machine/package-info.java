@@ -1,4 +1,4 @@
-/// A host as a state machine: the states that it was in, and the steps between them.
+/// Derives per-host state machines from the transitions that a search explored. See [Machines].
 @NullMarked
 package dev.ironwright.invariants.report.machine;
 

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The packets whose receiver would do something new with them, read from the tables of the search. Over
-/// a network that keeps everything most packets are history.
+/// Selects the packets worth drawing: those whose delivery would still change the state. A
+/// duplicating network retains every packet ever sent, and most of them are obsolete.
 final class PendingPackets {
 
     private final Instance instance;

@@ -5,33 +5,34 @@ import dev.ironwright.protocols.Shape;
 
 import java.util.List;
 
-/// What there is to draw of one state, before it has coordinates.
+/// The shapes that a model draws for one state, before layout.
 ///
-/// @param items in the order of the hosts, then packets and values
+/// @param items the shapes of the hosts in order, followed by those of packets and other values
 public record StatePicture(List<Item> items) {
 
     public StatePicture {
         items = List.copyOf(items);
     }
 
-    /// A shape, and what it is a picture of.
+    /// A shape and the host, packet or value that it depicts.
     public record Item(Subject subject, Shape shape) {}
 
-    /// What a shape is a picture of.
+    /// The host, packet or other value that a shape depicts.
     public sealed interface Subject {
 
-        /// A host.
+        /// Identifies the host that a shape depicts.
         ///
-        /// @param role the place of its role in the setup, for its colour
+        /// @param role the index of the host's role, which selects the colour
         record Host(HostId id, int role) implements Subject {}
 
-        /// A packet on its way.
+        /// Identifies a depicted packet by its source and destination.
         record Packet(HostId source, HostId destination) implements Subject {}
 
-        /// Something else of the state, such as the shared variables.
+        /// Identifies a depicted value that is neither a host nor a packet, such as the shared
+        /// variables.
         ///
         /// @param picture the name of the record that draws it
-        /// @param number its place among the shapes that this record draws, from 0
+        /// @param number its zero-based index among that record's shapes
         record Value(String picture, int number) implements Subject {}
     }
 }

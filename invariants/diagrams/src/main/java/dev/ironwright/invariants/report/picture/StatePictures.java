@@ -33,7 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// Asks the pictures of a protocol about its states. What a picture throws is drawn in its place.
+/// Evaluates a model's [Picture] records on states. If one throws, an error box is drawn
+/// instead.
 public final class StatePictures {
 
     private static final Duration LONGEST = Duration.ofSeconds(10);
@@ -75,14 +76,14 @@ public final class StatePictures {
         try {
             return task.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException _) {
-            var late = failed("The pictures take longer than %ds.".formatted(LONGEST.toSeconds()));
+            var late = failed("Drawing timed out after %d s. Check the Picture records for infinite loops.".formatted(LONGEST.toSeconds()));
             var all = new StatePicture(List.of(new Item(new Subject.Value("", 0), late)));
             return states.stream().map(_ -> all).toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("nobody waits for the pictures any more", e);
+            throw new IllegalStateException("interrupted while drawing the state pictures", e);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the pictures cannot be drawn", e.getCause());
+            throw new IllegalStateException("cannot draw the state pictures", e.getCause());
         }
     }
 
@@ -169,7 +170,7 @@ public final class StatePictures {
         try {
             Picture picture = Records.construct(type.record(), tuple.toArray());
             var shape = picture.shape();
-            return shape == null ? failed(type.name() + " answers with null") : shape;
+            return shape == null ? failed(type.name() + " returned null from shape(). Return a Shape.") : shape;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             return failed(
                     "%s threw %s: %s"
@@ -208,7 +209,7 @@ public final class StatePictures {
             case Component.Values(var parameter) ->
                     (List) instance.domains().of(type.record(), parameter);
             case Component.Changes _, Component.Abstraction _ ->
-                    throw new IllegalStateException("refused when the model was read");
+                    throw new IllegalStateException("a picture cannot have a Change or abstract-state component");
         };
     }
 

@@ -1,5 +1,5 @@
-/// What the author of a protocol draws of a state: its [dev.ironwright.protocols.Picture] records, asked
-/// about one. Start at [StatePictures].
+/// Evaluates the custom state visualizations that a model defines as
+/// [dev.ironwright.protocols.Picture] records. See [StatePictures].
 @NullMarked
 package dev.ironwright.invariants.report.picture;
 

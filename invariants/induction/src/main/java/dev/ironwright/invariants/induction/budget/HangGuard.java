@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Notices when code of the model does not return: a type-correct state that is never reached may
-/// be one in which a step loops for ever. Sees to it that time limits hold everywhere.
+/// A watchdog that enforces the time limits of an induction check and detects model code that
+/// hangs. Induction runs actions on unreachable states, where they may loop forever.
 public final class HangGuard {
 
     private static final ScopedValue<HangGuard> HERE = ScopedValue.newInstance();
@@ -116,11 +116,7 @@ public final class HangGuard {
                         new Mistake(
                                 Mistake.Kind.STEP_HANGS,
                                 now.site.get(),
-                                "code of the model does not return in a type-correct state:"
-                                        + " seconds="
-                                        + longest.toSeconds(),
-                                "A loop whose condition never becomes false in a state that is not"
-                                        + " reached: answer it with skip(\"…\"), or let the types"
-                                        + " leave it out."));
+                                "model code did not return within %d s in a type-correct state".formatted(longest.toSeconds()),
+                                "Look for a loop that does not terminate in an" + " unreachable state. Return skip(\"…\") in that" + " state, or exclude it from the field domains."));
     }
 }

@@ -2,12 +2,12 @@ package dev.ironwright.invariants.induction.budget;
 
 import java.time.Duration;
 
-/// How much work induction may take.
+/// The size and time limits of an induction check.
 ///
-/// @param values how many values a type may have
-/// @param tuples about how many tuples a claim may be
-/// @param time after which what is not yet decided stays so
-/// @param problem how long one problem may take the solver
+/// @param values the maximum number of values of a type
+/// @param tuples the maximum number of variable bindings of a claim
+/// @param time the total time limit
+/// @param problem the time limit for one solver call
 public record Limits(int values, int tuples, Duration time, Duration problem) {
 
     /// Ten minutes in all, one for a problem.

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Control;
 
 import java.time.Duration;
 
-/// How much time is left, of all or of the part that one question may take.
+/// Tracks the time remaining for an induction check, or for one of its proof obligations.
 public final class TimeBudget {
 
     private static final Duration LEAST = Duration.ofMillis(1);
@@ -63,10 +63,10 @@ public final class TimeBudget {
     /// Why something was not decided.
     public String why() {
         if (control.stopped()) {
-            return "it was interrupted";
+            return "the check was interrupted";
         }
         return isOver()
-                ? "the time was over. Give more with --max-time, or choose smaller bounds"
-                : "one problem took the solver too long. Choose smaller bounds";
+                ? "the time limit was reached. Increase --max-time, or choose smaller bounds"
+                : "a solver call timed out. Choose smaller bounds";
     }
 }

@@ -1,5 +1,4 @@
-/// How much time and work induction may take, and what ends it.
-/// Start at [TimeBudget].
+/// Size limits, time limits and cancellation for induction checks. See [TimeBudget].
 @NullMarked
 package dev.ironwright.invariants.induction.budget;
 

@@ -7,18 +7,18 @@ import dev.ironwright.protocols.Claim;
 import java.util.List;
 import java.util.Optional;
 
-/// A counterexample to induction: a type-correct state that satisfies every invariant, and a step after
-/// which one is false.
+/// A counterexample to induction: a type-correct state that satisfies every invariant, and a
+/// step after which one is false.
 ///
-/// @param before the state; what the pattern does not mention is as good as anything else there
-/// @param step the step with the state after it; empty when it leaves the types, or when a property
-///     is false in `before` itself
-/// @param tuple the record that is false at the end, when it is a claim
-/// @param explanation in words, what the step does that it must not, when no claim says so
-/// @param pattern what of `before` matters
-/// @param reach whether a reachable state is like that
-/// @param skeleton a record in Java that excludes the pattern and is true of the states that were
-///     explored, to begin a new invariant with; empty when there is none
+/// @param before the state; values outside `pattern` are arbitrary
+/// @param step the transition; empty if its result is not type-correct, or if `before` itself
+///   violates a property
+/// @param tuple the violated instance of the claim, if any
+/// @param explanation a description of the failure, if it is not a claim violation
+/// @param pattern the parts of `before` that cause the failure
+/// @param reach whether a reachable state reproduces the failure
+/// @param skeleton Java source for an invariant that excludes the pattern and holds in all
+///   explored states; empty if none was found
 public record Counterexample(
         GlobalState before,
         Optional<Trace.Transition> step,
@@ -34,10 +34,7 @@ public record Counterexample(
 
     /// What to do when no record excludes it.
     public String advice() {
-        return "No record about these hosts and packets alone excludes it and is true of what was"
-                + " explored. Say more of the state in an invariant: of all packets at once"
-                + " (Packets), of a witness (Witnessed), or that a packet is not sent while it is"
-                + " there.";
+        return "No invariant over only these hosts and packets was found that excludes the" + " counterexample and holds in the explored states. Add an invariant over all" + " packets (Packets), an existential one (Witnessed), or one stating that a" + " packet is not resent while in flight.";
     }
 
     /// The two states, or the one.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The components of a record and of the records in it, by paths such as `vote.ballot`.
+/// Lists and reads nested record components by dotted paths such as `vote.ballot`.
 public final class Fields {
 
     private Fields() {}

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Writes values as Java expressions.
+/// Formats values as Java expressions.
 ///
-/// @param place the class in which they are to stand
+/// @param place the class in whose scope the expressions must compile
 public record JavaText(Class<?> place) {
 
     private static final Set<String> RESERVED =

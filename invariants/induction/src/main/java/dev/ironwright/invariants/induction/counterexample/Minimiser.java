@@ -19,11 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Shrinks a counterexample to what matters.
-///
-/// Hosts and packets that neither the step nor the broken tuple needs are gone already. A component does
-/// not matter when, whatever its value, the step breaks the claim all the same, or the invariants
-/// exclude that value.
+/// Generalizes a counterexample to induction by dropping irrelevant fields. A field is
+/// irrelevant if each of its values either still causes the violation or is excluded by the
+/// invariants.
 public final class Minimiser {
 
     /// Beyond so many combinations a component is kept.
@@ -35,7 +33,8 @@ public final class Minimiser {
     private final Facts facts;
     private final List<Element> elements = new ArrayList<>();
 
-    /// A slot or packet, with the components that may be anything and the values that this allows.
+    /// A variable or packet of a counterexample, with its irrelevant fields and the values that
+    /// match when those are ignored.
     private static final class Element {
         final int slot;
         final int id;

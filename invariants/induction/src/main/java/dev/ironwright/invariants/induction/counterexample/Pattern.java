@@ -9,11 +9,11 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
-/// What of a state makes it a counterexample: all states like this are one, or satisfy not even the
-/// invariants.
+/// A generalized counterexample to induction: every matching state is either a counterexample
+/// or violates the assumed invariants.
 ///
-/// @param slots the values that slots may have; slots that do not matter are left out
-/// @param packets for each packet that is needed, those of which any will do
+/// @param slots the matching values of each relevant state variable
+/// @param packets sets of packets; at least one packet of each set must be in flight
 public record Pattern(
         Map<Integer, BitSet> slots,
         List<BitSet> packets,

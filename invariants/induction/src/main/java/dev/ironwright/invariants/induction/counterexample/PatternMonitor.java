@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Watches for states that are like patterns and show what these stand for: each is a goal.
+/// A search monitor that treats each counterexample [Pattern] as a reachability goal.
 public final class PatternMonitor implements Constrained {
 
     /// So many at a time.
@@ -36,9 +36,9 @@ public final class PatternMonitor implements Constrained {
     private final Values values;
     private final AtomicLong met = new AtomicLong();
 
-    /// What is looked for.
+    /// A state pattern to search for, with a predicate that confirms a match.
     ///
-    /// @param shows asked of a state that is like the pattern, by many threads at once
+    /// @param shows evaluated on matching states; must be thread-safe
     public record Wanted(Pattern pattern, Predicate<GlobalState> shows) {}
 
     PatternMonitor(StateSpace space, Tables tables, List<Wanted> wanted) {
@@ -52,7 +52,7 @@ public final class PatternMonitor implements Constrained {
         return "pattern " + pattern;
     }
 
-    /// Asks of a state whether it is like a pattern; remembers what it was told of each part.
+    /// Matches state vectors against a [Pattern], caching the result for each slot value.
     private static final class Matcher {
         private final Tables tables;
         private final Map<Integer, Part> slots = new ConcurrentHashMap<>();
@@ -111,7 +111,8 @@ public final class PatternMonitor implements Constrained {
         }
     }
 
-    /// The values that a slot may have, or may not.
+    /// A cached test that a state variable's value is in a set or, if `wanted` is false,
+    /// outside it.
     private record Part(Set<Object> values, boolean wanted, Map<Integer, Boolean> known) {
 
         Part(Set<Object> values, boolean wanted) {
@@ -131,7 +132,7 @@ public final class PatternMonitor implements Constrained {
         }
     }
 
-    /// Packets of which one is looked for.
+    /// A cached test that at least one packet of a set is in flight.
     private record Packets(Map<Pair, Set<Packet<?>>> byPair, Map<Content, Boolean> known) {
         private record Pair(HostId source, HostId destination) {}
 

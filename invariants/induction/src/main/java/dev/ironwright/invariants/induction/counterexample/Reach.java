@@ -2,22 +2,23 @@ package dev.ironwright.invariants.induction.counterexample;
 
 import dev.ironwright.explorer.Trace;
 
-/// Whether some reachable state shows what a counterexample shows.
+/// The result of checking whether a counterexample to induction is reachable.
 public sealed interface Reach {
 
-    /// One does: an invariant is false of the protocol.
+    /// The counterexample is reachable, so the protocol really violates an invariant.
     ///
-    /// @param trace ends where it is false: after the step, or already before
+    /// @param trace a path from an initial state to the violation
     record Reachable(Trace trace) implements Reach {}
 
-    /// Every state within the bounds was explored and none does: strengthen the invariants.
+    /// The counterexample is unreachable within the bounds, so the invariants need
+    /// strengthening.
     ///
-    /// @param states how many were explored
+    /// @param states the number of states explored
     record Unreachable(long states) implements Reach {}
 
-    /// The exploration was cut before it was known.
+    /// The search stopped before it determined whether the counterexample is reachable.
     ///
-    /// @param why what cut it
+    /// @param why the reason for stopping
     record Unknown(String why) implements Reach {}
 
     /// The label in reports: `reachable`, `unreachable` or `unknown`.

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Asks the explorer whether reachable states are like counterexamples to induction.
+/// Runs the model checker to determine which counterexamples to induction are reachable.
 public final class Reachability {
 
     private final StateSpace space;
@@ -71,13 +71,13 @@ public final class Reachability {
             case Verdict.Holds _, Verdict.Unreached _ -> new Reach.Unreachable(states);
             case Verdict.HoldsWithin(var limit, var depth, var _) ->
                     new Reach.Unknown(
-                            "%s: explored %d states, %d levels"
+                            "the search stopped early (%s) after %d states and %d levels"
                                     .formatted(
                                             limit.name().toLowerCase(Locale.ROOT), states, depth));
             case Verdict.Failed(var mistake, var _) -> new Reach.Unknown(mistake.what());
             case Verdict.Violated _, Verdict.NotLive _, Verdict.BrokenLink _, Verdict.Deadlock _ ->
                     throw new IllegalStateException(
-                            "nothing was claimed: verdict=" + verdict.label());
+                            "a search without claims returned the unexpected verdict" + verdict.label());
         };
     }
 }

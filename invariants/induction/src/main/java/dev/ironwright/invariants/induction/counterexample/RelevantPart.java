@@ -4,14 +4,14 @@ import dev.ironwright.protocols.Packet;
 
 import java.util.Set;
 
-/// A part of a counterexample's first state that matters.
+/// A part of the pre-state that contributes to a counterexample to induction.
 public sealed interface RelevantPart {
 
-    /// A host, or the shared or ghost variables.
+    /// A host's state, or the shared or ghost variables, as required by a counterexample.
     ///
-    /// @param what its name
+    /// @param what the display name
     /// @param value an [dev.ironwright.protocols.At], or the record of the variables
-    /// @param any the components of its state, by paths such as `vote.ballot`, that may be anything
+    /// @param any the paths of the irrelevant fields, such as `vote.ballot`
     record Part(String what, Object value, Set<String> any) implements RelevantPart {
 
         public Part {
@@ -19,9 +19,9 @@ public sealed interface RelevantPart {
         }
     }
 
-    /// A packet that is in the network.
+    /// A packet that must be in flight for the counterexample to occur.
     ///
-    /// @param any the components of its message that may be anything
+    /// @param any the paths of the irrelevant message fields
     record Present(Packet<?> packet, Set<String> any) implements RelevantPart {
 
         public Present {
@@ -29,8 +29,8 @@ public sealed interface RelevantPart {
         }
     }
 
-    /// Nothing is there that would make the claim true.
+    /// The absence of any witness that would satisfy the claim.
     ///
-    /// @param candidates how many packets and states of hosts would be one
+    /// @param candidates the number of packets and host states that would be witnesses
     record Missing(long candidates) implements RelevantPart {}
 }

@@ -1,5 +1,4 @@
-/// What a counterexample to induction shows: its relevant parts, and whether a reachable state is like it.
-/// Start at [Counterexample].
+/// Minimizes counterexamples to induction and checks their reachability. See [Counterexample].
 @NullMarked
 package dev.ironwright.invariants.induction.counterexample;
 

@@ -9,13 +9,11 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A set of sets of packets: some packets are there, some are not, and the others may be either.
+/// A conjunction of literals over packets: some must be in flight, some must not, and the rest
+/// are unconstrained.
 ///
-/// What is said of all packets at once has an answer for every set of them. Few cubes tell the sets
-/// that have one answer, since most claims and guards only count what is there.
-///
-/// @param present the packets that are there
-/// @param absent those that are not
+/// A predicate over sets of packets is encoded as a disjunction of cubes. Few are usually
+/// needed, because most claims and guards only count packets.
 public record Cube(ImmutableIntArray present, ImmutableIntArray absent) {
 
     /// So many packets can be asked about at once: that is a set for every number below 2^16.

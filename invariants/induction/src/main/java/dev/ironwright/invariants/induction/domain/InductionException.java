@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.domain;
 
-/// What was asked cannot be decided by induction, for the reason given: a type without a domain, too
-/// many states, or a part of the language that induction does not look at.
+/// Thrown when an induction check cannot run because a type has no finite domain, a size limit
+/// is exceeded, or the model uses an unsupported feature.
 public final class InductionException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

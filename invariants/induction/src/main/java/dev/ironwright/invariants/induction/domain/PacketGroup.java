@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The packets that something is said of all at once: those of a type, to one host or to any.
+/// All packets that can appear in a collection that a claim or action reads as a whole.
 ///
-/// @param host whose inbox it is
-/// @param packets every one that can be there
+/// @param host the destination, if the collection is an inbox
+/// @param packets the ids of the possible packets
 public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntArray packets) {
 
     /// All packets of a type.

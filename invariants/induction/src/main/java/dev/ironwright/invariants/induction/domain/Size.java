@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.induction.domain;
 
-/// How many type-correct values a part of the state has.
+/// The number of type-correct values of one part of the state.
 ///
-/// @param what a host, `shared`, `ghost`, or a kind of packets
+/// @param what a host, `shared`, `ghost` or a message type
 public record Size(String what, int values) {}

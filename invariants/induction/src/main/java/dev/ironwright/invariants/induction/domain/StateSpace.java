@@ -22,11 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The type-correct states: every value of each slot, and every packet of each route.
+/// The type-correct states of a model, given by the domain of each state variable and the set
+/// of possible packets.
 ///
-/// Slots are the hosts, then the shared variables, then the ghost variables, where there are any. A
-/// route is from a host to a host for a class of messages; there are those along which some step from
-/// some type-correct state sends. A packet's source cannot be forged, so there are no others.
+/// The variables (*slots*) are the hosts' states, then the shared and ghost variables, if
+/// present. Senders cannot be forged, so packets are limited to the [Route]s that some step
+/// sends on.
 public final class StateSpace {
 
     private final Instance instance;
@@ -38,7 +39,7 @@ public final class StateSpace {
     private final Map<Packet<?>, Integer> packetIds = new HashMap<>();
     private final Map<Class<?>, List<Object>> messages = new LinkedHashMap<>();
 
-    /// From whom to whom which messages go.
+    /// A combination of sender, destination and message type.
     public record Route(HostId source, HostId destination, Class<?> message) {}
 
     public StateSpace(Instance instance, Limits limits) {

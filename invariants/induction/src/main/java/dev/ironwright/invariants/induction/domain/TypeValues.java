@@ -30,16 +30,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/// Every value of a type within the bounds, found from the type's records.
+/// Enumerates all values of a type within the model's bounds.
 ///
-/// A component's values are, in this order: the bounds, for their own type; those that its [In] or its name finds in the bounds; a
-/// [Range]; what its type alone says (booleans, enums, hosts, records, sealed interfaces, optionals,
-/// sets, lists and maps of these). A constructor that refuses a combination leaves it out.
+/// A record component takes its values from the first source that applies: the bounds record
+/// itself; the bound selected by [In] or by the component's name; a [Range]; or the structure
+/// of its type (booleans, enums, hosts, records, sealed interfaces, optionals, sets, lists and
+/// maps). Combinations that a constructor rejects are omitted.
 ///
-/// @param most how many values a type may have
+/// @param most the maximum number of values of a type
 record TypeValues(Domains domains, int most) {
 
-    /// A component, whose annotations say what it ranges over.
+    /// A record component, whose name and annotations determine its domain.
     private record Site(Class<?> owner, String name, Optional<AnnotatedElement> component) {
 
         Optional<String> in() {
@@ -188,7 +189,7 @@ record TypeValues(Domains domains, int most) {
                 .map(n -> ((Number) n).intValue())
                 .orElseThrow(() ->
                         new InductionException(
-                                "@AtMost is a number or names one of the bounds: component=%s value=%s"
+                                ("%s has the invalid annotation @AtMost(\"%s\")." + " Specify a number or the name of a numeric bound.")
                                         .formatted(site, text)));
     }
 
@@ -302,18 +303,13 @@ record TypeValues(Domains domains, int most) {
 
     private InductionException tooMany(Site site) {
         return new InductionException(
-                ("a type has too many values for induction: component=%s limit=%d. Choose smaller"
-                                + " bounds, limit it with @AtMost or @Range, name its values with"
-                                + " @In(\"…\"), or let a constructor refuse combinations.")
+                ("%s has too many values for induction (the limit is %d). Choose" + " smaller bounds, restrict it with @AtMost, @Range or @In(\"…\"), or" + " reject invalid combinations in the constructor.")
                         .formatted(site, most));
     }
 
     private static InductionException without(Site site, Class<?> type) {
         return new InductionException(
-                ("induction looks at all values of a type, and does not know which this one has:"
-                                + " component=%s type=%s. Give it @In(\"name of a list in the"
-                                + " bounds\"), a number @Range(min = …, max = …), a list"
-                                + " @AtMost(\"bound\").")
+                ("induction needs a finite domain for %s of type %s. Annotate it with" + " @In(\"name of a list in the bounds\"), with @Range(min = …, max =" + " …) for a number, or with @AtMost(\"bound\") for a list.")
                         .formatted(site, type.getSimpleName()));
     }
 }

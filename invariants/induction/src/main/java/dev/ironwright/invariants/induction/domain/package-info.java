@@ -1,5 +1,4 @@
-/// The type-correct states: every value of every type within the bounds, reached or not.
-/// Start at [StateSpace].
+/// Enumerates the type-correct states of a bounded model, reachable or not. See [StateSpace].
 @NullMarked
 package dev.ironwright.invariants.induction.domain;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is assumed of the state before a step: every invariant that was named, and every constraint.
+/// The induction hypothesis: the selected invariants and all state constraints.
 public record Assumptions(StateSpace space, List<Conjunct> conjuncts) {
 
     public Set<String> names() {

@@ -6,7 +6,8 @@ import dev.ironwright.invariants.induction.domain.StateSpace;
 
 import java.util.Arrays;
 
-/// What one component of a claim ranges over: values of some slots, or packets.
+/// The indexed domain of one quantified variable of a claim: either values of state variables,
+/// or packets.
 public final class ClaimAxis {
 
     private final StateSpace space;

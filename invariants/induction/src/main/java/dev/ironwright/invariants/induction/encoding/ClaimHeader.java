@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/// A claim's header as axes, and the way from elements of these axes to the claim's records.
+/// Maps the components of a claim's record to finite domains ([ClaimAxis]), and instantiates
+/// the record from elements of those domains.
 public final class ClaimHeader {
 
     private final StateSpace space;
@@ -31,7 +32,8 @@ public final class ClaimHeader {
 
     private final List<List<PacketGroup>> crowds = new ArrayList<>();
 
-    /// A component, made of the elements of some axes, or of the packets that are there.
+    /// Builds the values of one record component from a range of quantified variables, or from
+    /// the packets in flight.
     private record Part(
             int first, int count, BiFunction<List<Object>, List<Object>, List<?>> values) {}
 
@@ -61,15 +63,14 @@ public final class ClaimHeader {
                     constant(space.instance().domains().of(type.record(), parameter));
             case Component.AllCopies _ ->
                     throw new InductionException(
-                            ("induction cannot count copies of packets: claim=%s."
-                                            + " Use Packets<…>, or verify the claim with check.")
+                            ("claim %s counts copies of packets, which induction does" + " not support. Use Packets<…>, or verify the claim with" + " check.")
                                     .formatted(type.name()));
             case Component.AllPackets(var message) ->
                     crowd(List.of(PacketGroup.of(space, message)));
             case Component.Inboxes(var message) -> crowd(inboxes(message));
             case Component.Changes _ ->
                     throw new InductionException(
-                            "induction is about claims on states: claim=%s sees before and after. Leave it out; check decides it."
+                            ("claim %s compares the states before and after a step," + " which induction does not support. Omit the claim, and" + " verify it with check.")
                                     .formatted(type.name()));
         };
     }
@@ -93,8 +94,7 @@ public final class ClaimHeader {
     private List<PacketGroup> inboxes(Class<?> message) {
         if (space.instance().setup().network().consumes()) {
             throw new InductionException(
-                    ("induction knows an inbox only where the network keeps every packet: claim=%s"
-                                    + " network=%s. Say it of Packets<…>, or of a few Packet<…>.")
+                    ("claim %s reads an inbox, which induction does not support on the" + " %s network. Use a duplicating network, or quantify over" + " Packets<…> or individual Packet<…> components.")
                             .formatted(type.name(), space.instance().setup().network().label()));
         }
         return space.instance().hosts().stream()
@@ -105,8 +105,7 @@ public final class ClaimHeader {
     private Part crowd(List<PacketGroup> choices) {
         if (type.witness().isPresent()) {
             throw new InductionException(
-                    ("induction looks for a witness among candidates, one by one: claim=%s is also"
-                                    + " about all packets at once. Make it two claims.")
+                    ("claim %s has a witness and also reads a set of packets, which" + " induction does not support. Split it into two claims.")
                             .formatted(type.name()));
         }
         int place = crowds.size();
@@ -131,8 +130,7 @@ public final class ClaimHeader {
         var inner = new ClaimHeader(space, refinement);
         if (!inner.crowds.isEmpty()) {
             throw new InductionException(
-                    ("induction knows what states stand for when it depends on few packets:"
-                         + " refinement=%s is about all at once. Leave out the claim: claim=%s")
+                    ("refinement %s reads a set of packets, which induction does not" + " support. Omit claim %s, which uses its abstract state.")
                             .formatted(refinement.name(), type.name()));
         }
         axes.addAll(inner.axes);

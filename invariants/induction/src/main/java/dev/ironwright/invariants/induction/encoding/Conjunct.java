@@ -24,9 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
-/// A claim about states as the verdicts of all its type-correct tuples.
-///
-/// A claim that throws is not true of the tuple.
+/// An invariant encoded as a truth table over all type-correct values of its variables. An
+/// evaluation that throws counts as false.
 public final class Conjunct {
 
     private final StateSpace space;
@@ -35,7 +34,7 @@ public final class Conjunct {
     private final BitSet wrong = new BitSet();
     private final List<RequiredWitness> demands = new ArrayList<>();
     private final boolean demanding;
-    private long asked;
+    
 
     public Conjunct(StateSpace space, ClaimHeader header, Limits limits) {
         this.space = space;
@@ -51,8 +50,7 @@ public final class Conjunct {
         double tuples = axes.stream().mapToDouble(ClaimAxis::size).reduce(sets, (a, b) -> a * b);
         if (tuples > limits.tuples()) {
             throw new InductionException(
-                    ("a claim is about too many tuples for induction: claim=%s tuples=%.0f"
-                         + " limit=%d. Choose smaller bounds, or say it of fewer things at once.")
+                    ("claim %s has %.0f combinations of values, but induction supports" + " at most %d. Choose smaller bounds, or quantify over fewer" + " components.")
                             .formatted(name(), tuples, limits.tuples()));
         }
     }
@@ -61,10 +59,7 @@ public final class Conjunct {
         int packets = union(crowds).length();
         if (packets > Cube.MOST) {
             throw new InductionException(
-                    ("a claim about all packets at once is asked about every set of them, which is"
-                         + " too many for induction: claim=%s packets=%d limit=%d. Choose smaller"
-                         + " bounds, let a constructor refuse messages that are never sent, or say"
-                         + " it of a few packets, Packet<…> each, as many as a quorum has.")
+                    ("claim %s reads a set of %d possible packets, but induction can" + " enumerate the subsets of at most %d. Choose smaller bounds," + " reject impossible messages in their constructors, or use one" + " Packet<…> component for each member of a quorum.")
                             .formatted(name(), packets, Cube.MOST));
         }
         return Math.scalb(1.0, packets);
@@ -75,7 +70,7 @@ public final class Conjunct {
                 crowds.stream().flatMapToInt(group -> group.packets().stream()).distinct());
     }
 
-    /// Told a tuple and what it says.
+    /// Receives each binding of a claim's variables and the partial state that it implies.
     private interface TupleVisitor {
         void visit(int[] elements, Facts facts);
     }
@@ -115,7 +110,7 @@ public final class Conjunct {
             var present = Cube.those(packets, set);
             var there = crowds.stream().map(group -> group.among(present)).toList();
             var claims = header.claims(parts, there);
-            asked += claims.size();
+            
             if (!claims.stream().allMatch(Conjunct::isTrue)) {
                 sets.set(set);
             }
@@ -141,7 +136,7 @@ public final class Conjunct {
     /// The first record with these elements that is not true.
     private Optional<Claim> failing(int[] elements) {
         var claims = header.claims(parts(elements), List.of());
-        asked += claims.size();
+        
         return claims.stream().filter(claim -> !isTrue(claim)).findFirst();
     }
 
@@ -155,7 +150,7 @@ public final class Conjunct {
                                 case Constraint c -> c.holds();
                                 default ->
                                         throw new IllegalStateException(
-                                                "no claim about states: " + claim);
+                                                "expected an invariant or a constraint, but" + " found " + claim);
                             });
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
             return false;
@@ -186,7 +181,7 @@ public final class Conjunct {
                     }
                 }
             }
-            default -> throw new IllegalStateException("a witness is a packet or a host");
+            default -> throw new IllegalStateException("a witness must be a packet or a host");
         }
         return new RequiredWitness(facts, packets.build(), hosts);
     }
@@ -203,7 +198,7 @@ public final class Conjunct {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private boolean accepts(Witnessed<?> claim, Object candidate) {
-        asked++;
+        
         try {
             return ((Witnessed) claim).witness(List.of(candidate)).isPresent();
         } catch (RuntimeException | AssertionError _) {
@@ -228,9 +223,7 @@ public final class Conjunct {
         return demands;
     }
 
-    long asked() {
-        return asked;
-    }
+    
 
     /// The place of a tuple among all.
     int index(int[] elements) {

@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import java.util.BitSet;
 import java.util.Map;
 
-/// A conflict: packets and values of slots that a state must not have together.
+/// The packets and variable values that must all be absent from a state.
 public record Exclusion(ImmutableIntArray packets, Map<Integer, BitSet> values) {
 
     public static final Exclusion NOTHING = new Exclusion(ImmutableIntArray.of(), Map.of());

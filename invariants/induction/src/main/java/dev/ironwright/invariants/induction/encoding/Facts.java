@@ -2,11 +2,11 @@ package dev.ironwright.invariants.induction.encoding;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-/// Part of a state: what some slots are, and some packets that are in the network.
+/// A partial state: the values of some state variables, and some packets that are in flight.
 ///
-/// @param slots in ascending order
-/// @param values the value of each of these slots
-/// @param packets in ascending order, each once
+/// @param slots the indices of the variables, in ascending order
+/// @param values the value id of each variable
+/// @param packets the distinct packet ids, in ascending order
 public record Facts(ImmutableIntArray slots, ImmutableIntArray values, ImmutableIntArray packets) {
 
     /// The value of a slot, or -1 when nothing is said of it.

@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import java.util.Arrays;
 import java.util.TreeSet;
 
-/// Collects facts that do not contradict each other.
+/// Builds a partial state ([Facts]), rejecting conflicting values for the same variable.
 public final class FactsBuilder {
 
     private final int[] values;
@@ -44,9 +44,7 @@ public final class FactsBuilder {
         packets.add(packet);
     }
 
-    void forgetSlot(int slot) {
-        values[slot] = -1;
-    }
+    
 
     public Facts build() {
         var slots = ImmutableIntArray.builder();

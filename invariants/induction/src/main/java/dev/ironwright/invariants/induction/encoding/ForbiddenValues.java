@@ -7,7 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Which values slots must not have together, where certain packets are in the network.
+/// The combinations of variable values that violate an invariant while a given set of packets
+/// is in flight.
 public final class ForbiddenValues {
 
     private final Map<ImmutableIntArray, Set<ImmutableIntArray>> bySlots = new LinkedHashMap<>();

@@ -5,10 +5,10 @@ import com.google.common.primitives.ImmutableIntArray;
 import java.util.BitSet;
 import java.util.Map;
 
-/// Where these facts are, there must be a witness: one of these packets, or a host in one of these
-/// states.
+/// An existential constraint: a state that matches `when` must contain one of the given packets
+/// or host states.
 ///
-/// @param hosts the witnesses' states by slot
+/// @param hosts the acceptable states, by host index
 public record RequiredWitness(Facts when, ImmutableIntArray packets, Map<Integer, BitSet> hosts) {
 
     public boolean isMetBy(int slot, int value) {

@@ -1,5 +1,4 @@
-/// Claims as constraints: of which values and packets each tuple of a claim is true.
-/// Start at [Conjunct].
+/// Encodes invariants as finite constraints for the induction solver. See [Conjunct].
 @NullMarked
 package dev.ironwright.invariants.induction.encoding;
 

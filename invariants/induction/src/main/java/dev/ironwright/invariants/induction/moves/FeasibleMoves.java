@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The moves that some state can make which satisfies the conjunction, as far as single facts say.
+/// Filters out the transitions whose preconditions directly contradict the induction
+/// hypothesis, without calling the solver.
 public final class FeasibleMoves {
 
     private final StateSpace space;

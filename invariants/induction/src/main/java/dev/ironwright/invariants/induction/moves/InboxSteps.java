@@ -13,9 +13,9 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.function.BiConsumer;
 
-/// Asks a step that reads an inbox about every set of packets that can lie there.
+/// Evaluates an inbox-reading action on every subset of the packets that the host can receive.
 ///
-/// @param host the place of the host that acts
+/// @param host the index of the acting host
 record InboxSteps(StateSpace space, BoundAction action, int host) {
 
     /// Tells all that it does, whatever the host's state. Sets of packets with one answer are told
@@ -53,10 +53,7 @@ record InboxSteps(StateSpace space, BoundAction action, int host) {
 
     private InductionException tooMany(PacketGroup group) {
         return new InductionException(
-                ("an action that reads an inbox is asked about every set of packets, which is too"
-                     + " many for induction: action=%s host=%s packets=%d limit=%d. Choose smaller"
-                     + " bounds, let a constructor refuse messages that are never sent, or let the"
-                     + " host receive packet by packet and remember.")
+                ("action %s reads the inbox of %s, which has %d possible packets, but" + " induction can enumerate the subsets of at most %d. Choose smaller" + " bounds, reject impossible messages in their constructors, or" + " receive packets one at a time.")
                         .formatted(
                                 action.type().name(),
                                 space.instance().hosts().get(host),

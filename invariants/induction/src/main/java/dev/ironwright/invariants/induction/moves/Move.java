@@ -10,17 +10,18 @@ import dev.ironwright.invariants.induction.encoding.FactsBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/// One step from type-correct values of the slots that it reads, whatever the others are.
+/// A transition for an induction check, described by only the state variables and packets that
+/// it accesses.
 ///
-/// @param action the action's name
-/// @param slots what it reads and may change, in ascending order
-/// @param before the values of these slots
-/// @param after their values after the step; of no use where it leads outside
-/// @param received the packet that it takes, or -1
-/// @param read the packets that it looks for in an inbox, and finds or does not
-/// @param loses true when one copy of that packet is gone afterwards
-/// @param sent the packets that are in the network afterwards
-/// @param outside how the step leaves the type-correct states, when it does
+/// @param action the name of the action
+/// @param slots the indices of the accessed variables, in ascending order
+/// @param before their values before the step
+/// @param after their values after the step; undefined if `outside` is present
+/// @param received the received packet, or -1
+/// @param read the packets that must be present in or absent from the inbox
+/// @param loses whether the step removes one copy of the received packet
+/// @param sent the packets that the step sends
+/// @param outside the reason why the result is not type-correct, if it is not
 public record Move(
         String action,
         Step step,
@@ -80,7 +81,7 @@ public record Move(
                 read,
                 loses,
                 sent,
-                to < 0 ? Optional.of("the ghost variables leave their type") : outside);
+                to < 0 ? Optional.of("the new value of the ghost variables is outside their domain") : outside);
     }
 
     private static ImmutableIntArray plus(ImmutableIntArray all, int last) {

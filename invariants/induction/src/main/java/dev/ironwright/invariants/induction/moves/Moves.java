@@ -32,10 +32,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// Every step that is possible from type-correct values: the local tables, filled for all of them.
+/// Enumerates all transitions from type-correct states by running each action on every input.
 ///
-/// Computing them opens the routes of packets: what a step sends may be received, from any
-/// type-correct state, with any message of that class.
+/// The possible packets are computed as a fixed point: once a step sends a message from one
+/// host to another, every message of that type between those hosts becomes an input.
 public final class Moves {
 
     /// What a packet's loss is called where actions have names.
@@ -51,16 +51,12 @@ public final class Moves {
         for (var action : space.instance().actions()) {
             if (action.type().other().isPresent()) {
                 throw new InductionException(
-                        "induct does not decide steps that read the states of several hosts:"
-                                + " action="
-                                + action.type().name());
+                        "action " + action.type().name() + " reads the states of several hosts, which induction does not" + " support. Verify the model with check.");
             }
         }
         if (space.instance().setup().faults().happen()) {
             throw new InductionException(
-                    ("induction knows no faults and no clocks: faults=%s. Set their budgets to 0,"
-                                    + " and let check decide with them.")
-                            .formatted(space.instance().setup().faults()));
+                    "induction does not support faults or clocks. Set their budgets to 0, or" + " verify the model with check.");
         }
         this.space = space;
         instance = space.instance();
@@ -112,8 +108,7 @@ public final class Moves {
     private void checkTyped(int slot, Object value) {
         if (space.id(slot, value) < 0) {
             throw new InductionException(
-                    ("an initial value is none that its type has: slot=%s value=%s. Correct what"
-                         + " the components of its record range over, with @In, @Range or @AtMost.")
+                    ("the initial value of %s is outside its declared domain: %s." + " Correct the @In, @Range or @AtMost annotations of its record.")
                             .formatted(space.name(slot), value));
         }
     }
@@ -195,7 +190,7 @@ public final class Moves {
         if (r.host() >= 0) {
             int next = outcome.map(move -> space.id(r.host(), move.next())).orElse(r.state());
             outcome.filter(_ -> next < 0)
-                    .ifPresent(move -> problem.add("it moves to " + move.next()));
+                    .ifPresent(move -> problem.add("the next state is " + move.next()));
             after.add(next);
         }
         if (r.shared() >= 0) {
@@ -210,7 +205,7 @@ public final class Moves {
             int id = space.packetId(packet);
             ids.add(id);
             if (id < 0) {
-                problem.add("it sends " + packet);
+                problem.add("the step sends " + packet);
             }
         }
         return new Move(
@@ -233,7 +228,7 @@ public final class Moves {
                         : outcome.flatMap(Outcome.Move::shared);
         int next = written.map(value -> space.id(space.sharedSlot(), value)).orElse(r.shared());
         if (next < 0) {
-            problem.add("it writes " + written.orElseThrow());
+            problem.add("the step writes " + written.orElseThrow());
         }
         return next;
     }

@@ -18,9 +18,9 @@ import dev.ironwright.protocols.model.StepRunner;
 import java.util.Objects;
 import java.util.Optional;
 
-/// What one run of a step reads; -1 stands for what it does not.
+/// The inputs of one evaluation of an action, as ids; -1 marks an unused input.
 ///
-/// @param inbox for a step that reads an inbox, what must lie there and what must not
+/// @param inbox the packets that must be present or absent, if the action reads an inbox
 record StepReads(BoundAction action, int host, int state, int shared, int packet, Cube inbox) {
 
     StepReads(BoundAction action, int host, int state, int shared, int packet) {
@@ -49,7 +49,7 @@ record StepReads(BoundAction action, int host, int state, int shared, int packet
                 actor);
     }
 
-    /// What the step does; of a step that reads an inbox, [#answer(Space, Inbox)] tells.
+    /// What the step does; of a step that reads an inbox, [#answer(StateSpace, Inbox)] tells.
     Outcome<?> answer(StateSpace space) {
         return switch (action.action()) {
             case HostAction<?> _ -> answer(space, value(space), value(space));
@@ -57,7 +57,7 @@ record StepReads(BoundAction action, int host, int state, int shared, int packet
             case HostSharedAction<?, ?> _ -> answer(space, value(space), variables(space));
             case SharedAction<?> _ -> answer(space, variables(space), variables(space));
             case ReadInbox<?, ?> _, PairAction<?, ?> _, ReadHosts<?, ?> _ ->
-                    throw new IllegalStateException("it reads more: " + action.type().name());
+                    throw new IllegalStateException("an inbox or other hosts' states are required to evaluate action " + action.type().name());
         };
     }
 

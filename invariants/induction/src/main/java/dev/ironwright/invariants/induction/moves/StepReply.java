@@ -7,10 +7,10 @@ import dev.ironwright.protocols.model.Mistake;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a step answers, or how it fails.
+/// The outcome of evaluating an action, or a description of the exception that it threw.
 ///
-/// @param outcome empty when it fails
-/// @param failure in words
+/// @param outcome empty if the action threw
+/// @param failure the description of the exception
 record StepReply(Optional<Outcome<?>> outcome, String failure) {
 
     /// @param site where the step stands
@@ -18,7 +18,7 @@ record StepReply(Optional<Outcome<?>> outcome, String failure) {
         try {
             return new StepReply(Optional.of(HangGuard.ask(site, step)), "");
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
-            return new StepReply(Optional.empty(), "the step throws " + e);
+            return new StepReply(Optional.empty(), "the step throws " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()));
         }
     }
 

@@ -1,5 +1,5 @@
-/// Every step from type-correct values, taken by running the model.
-/// Start at [Moves].
+/// Builds the transition relation for induction by running the model's actions on all
+/// type-correct inputs. See [Moves].
 @NullMarked
 package dev.ironwright.invariants.induction.moves;
 

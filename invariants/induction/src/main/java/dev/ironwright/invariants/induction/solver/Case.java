@@ -5,9 +5,10 @@ import dev.ironwright.invariants.induction.moves.Move;
 
 import java.util.Optional;
 
-/// A way to break a claim, as far as the step and the broken tuple say: what must be the case before.
+/// A candidate counterexample to induction: a step, and a partial state from which it violates
+/// a claim.
 ///
-/// @param move empty when it is false without a step
-/// @param before what a state must have for it
-/// @param twice true when the packet that is taken must be there once more
+/// @param move the step; empty if the state itself violates the claim
+/// @param before the partial state
+/// @param twice whether a second copy of the received packet must be in flight
 public record Case(Optional<Move> move, Facts before, boolean twice) {}

@@ -18,15 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Finds every way in which moves can break one claim: the tuples that a step touches and that are
-/// false afterwards.
+/// Enumerates the candidate counterexamples to induction for one claim: the instances of the
+/// claim that a step affects and leaves false.
 public final class CaseFinder {
 
     private final StateSpace space;
     private final Conjunct claim;
     private final BitSet single;
 
-    /// Told the cases, each with what must not be.
+    /// Receives each candidate counterexample, with the values and packets that must be absent.
     public interface Receiver {
         void accept(Case found, Exclusion exclusion);
 
@@ -84,10 +84,10 @@ public final class CaseFinder {
         return move.slots().stream().anyMatch(s -> axis.first(s) >= 0 && move.changes(s));
     }
 
-    /// A tuple of the state after a move, as far as it is chosen.
+    /// A partial binding of a claim's variables in the state after a step.
     ///
-    /// @param touched true when it could not be wrong before
-    /// @param twice true when the packet that was taken is in it
+    /// @param touched whether the step changed or sent a bound value
+    /// @param twice whether the binding includes the packet that the step consumed
     @SuppressWarnings("ArrayRecordComponent")
     private record Tuple(Move move, int[] elements, boolean touched, boolean twice) {
 
@@ -159,7 +159,7 @@ public final class CaseFinder {
         }
     }
 
-    /// A demand that is not met after a move.
+    /// Derives the conditions under which a step leaves an existential claim without a witness.
     private final class Lack {
         private final RequiredWitness demand;
         private final Move move;

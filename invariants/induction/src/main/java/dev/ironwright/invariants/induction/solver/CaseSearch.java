@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gathers the cases of one question into problems for the solver, until one has a solution.
+/// Batches the candidate counterexamples of one proof obligation into constraint problems, and
+/// solves them until one is satisfiable.
 public final class CaseSearch implements CaseFinder.Receiver {
 
     /// So many cases are one table.
@@ -28,10 +29,11 @@ public final class CaseSearch implements CaseFinder.Receiver {
     private boolean undecided;
     private Optional<Result> found = Optional.empty();
 
-    /// Cases that one problem can hold.
+    /// Groups the candidate counterexamples that can share one constraint problem.
     private record Key(ImmutableIntArray slots, Exclusion without) {}
 
-    /// A state that shows the contrary.
+    /// A state that refutes a proof obligation, and the values and packets that it must not
+    /// contain.
     public record Result(Completion.Found state, Exclusion without) {}
 
     public CaseSearch(Assumptions conjunction, Completer completer, TimeBudget budget) {

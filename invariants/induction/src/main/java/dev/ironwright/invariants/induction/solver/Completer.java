@@ -22,12 +22,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// Completes a partial state: finds one that satisfies the conjunction and has what one of several
-/// cases needs.
+/// Uses the solver to extend one of several partial states to a full state that satisfies the
+/// induction hypothesis.
 ///
-/// Claims of packets are about those that are there, and only a demand for a witness needs one to be
-/// there. So of the packets only those of the cases matter, and those that may be witnesses for them,
-/// and so on: all others can be left out of the network.
+/// Only an existential claim can require a packet to be in flight. The problem therefore
+/// includes just the packets of the partial states and, transitively, their possible witnesses.
 public final class Completer {
 
     /// Larger tables say what is forbidden instead of what is allowed.

@@ -2,19 +2,20 @@ package dev.ironwright.invariants.induction.solver;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-/// What the solver says of some cases.
+/// The result of extending a partial state to one that satisfies the induction hypothesis.
 public sealed interface Completion {
 
-    /// A state that satisfies the conjunction and has what one of the cases needs.
+    /// A full state that satisfies the induction hypothesis and extends a candidate
+    /// counterexample.
     ///
-    /// @param values of every slot
-    /// @param packets the packets in the network
+    /// @param values the value id of every state variable
+    /// @param packets the packets in flight
     record Found(Case found, ImmutableIntArray values, ImmutableIntArray packets)
             implements Completion {}
 
-    /// No state satisfies the conjunction and has what a case needs.
+    /// No candidate counterexample is consistent with the induction hypothesis.
     record None() implements Completion {}
 
-    /// The solver was stopped before it knew.
+    /// The solver timed out or was cancelled.
     record Unknown() implements Completion {}
 }

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/// One small constraint problem: a variable for each slot, a 0/1 variable for each packet that
-/// matters, a table of the cases.
+/// A Choco model with an integer variable for each state variable, a Boolean variable for each
+/// relevant packet, and a table constraint that lists the candidate counterexamples.
 final class ConstraintProblem {
 
     /// Measured to scale where the solver's default takes too much memory.

@@ -7,9 +7,10 @@ import dev.ironwright.invariants.induction.moves.Move;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds every way in which a step can bring a second copy of a packet into a network that consumes.
+/// Enumerates the cases in which a step puts a second copy of a packet in flight on a
+/// non-duplicating network.
 ///
-/// @param message the class of its message
+/// @param message the message type to examine
 public record SecondCopies(StateSpace space, Class<?> message) {
 
     public void find(List<Move> moves, CaseFinder.Receiver to) {

@@ -6,10 +6,11 @@ import dev.ironwright.invariants.induction.encoding.Facts;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Keeps those cases that are about the same slots and as many packets as one that was found.
+/// Collects the candidate counterexamples that have the same variables and packet count as a
+/// confirmed one, so that it can be generalized.
 ///
-/// @param found what the one needs
-/// @param facts what was gathered
+/// @param found the partial state of the confirmed counterexample
+/// @param facts the collected partial states
 public record SimilarCases(Facts found, Exclusion without, Set<Facts> facts)
         implements CaseFinder.Receiver {
 

@@ -1,5 +1,4 @@
-/// Finds states that satisfy all assumptions and from which a step breaks a claim.
-/// Start at [CaseSearch].
+/// Uses the Choco constraint solver to find counterexamples to induction. See [CaseSearch].
 @NullMarked
 package dev.ironwright.invariants.induction.solver;
 
