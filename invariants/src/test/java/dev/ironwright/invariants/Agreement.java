@@ -26,7 +26,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Holds the checker to what the reference explorer finds.
+/// Asserts that the checker's results match those of the reference explorer.
 public final class Agreement {
 
     private static final int[] TEAMS = {1, 2, 4};

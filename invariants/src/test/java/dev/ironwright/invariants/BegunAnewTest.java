@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import java.util.Map;
 import java.util.Optional;
 
-/// A search that begins anew with a reduction, and is stopped at once, still says what the first one found.
+/// Tests that the unreduced search is reported if the restart with a reduction is stopped
+/// early.
 class BegunAnewTest {
 
     record Bounds(

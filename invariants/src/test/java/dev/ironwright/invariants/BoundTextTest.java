@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Arrays;
 
-/// Lists of bounds as one writes them.
+/// Tests the text syntax of list-valued bounds.
 class BoundTextTest {
 
     private static final Bound NAMES = new Bound("names", String.class, true, "", 0, 0);

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Corner cases of what claims range over.
+/// Tests edge cases of quantification in claims.
 class ClaimCornersTest {
 
     @ParameterizedTest

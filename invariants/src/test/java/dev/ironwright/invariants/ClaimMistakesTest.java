@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A claim that goes wrong ends the check with the claim's name and the way to where it showed.
+/// Tests that an error in a claim is reported with the claim's name and a trace.
 class ClaimMistakesTest {
 
     record None() {}

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
-/// That several processes find together what one finds alone, also when some of them are lost.
+/// Tests that a distributed search matches a local one, even when processes fail.
 class ClusterAgreementTest {
 
     private static final int SEEDS = 2;

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
-/// That no state is lost, nor found late, where steps of different hosts are taken in one order only:
-/// in random protocols whose hosts meet in packets alone.
+/// Tests on random message-passing protocols that sleep sets preserve every state and its
+/// depth.
 class CommutingAgreementTest {
 
     private static final int SEEDS = 10;

@@ -5,7 +5,7 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.Optional;
 
-/// Hosts whose states have many parts, and claims that each read a few of them.
+/// A test model whose hosts have many fields, of which each claim reads only a few.
 public final class Couriers implements Protocol<Couriers.Bounds> {
 
     record Bounds(@Default("3") int couriers) {}

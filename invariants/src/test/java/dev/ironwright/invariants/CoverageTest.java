@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/// What a report says was exercised, counted again one state at a time.
+/// Compares reported action coverage with an independent state-by-state count.
 class CoverageTest {
 
     /// Everything that coverage counts, and the states.

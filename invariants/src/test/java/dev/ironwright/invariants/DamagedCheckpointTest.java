@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// That no search goes on with a checkpoint that is not what was written, or is another's.
+/// Tests that a checkpoint is rejected if it is corrupt or belongs to a different search.
 class DamagedCheckpointTest {
 
     private static final Pattern REASON =

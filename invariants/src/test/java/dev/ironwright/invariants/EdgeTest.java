@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a verdict is worth where the model's own bounds end the search.
+/// Tests verdicts when the model's constraints prune states.
 class EdgeTest {
 
     /// Counts up to its bounds; a constraint may stop it before.

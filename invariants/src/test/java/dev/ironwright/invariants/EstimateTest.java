@@ -28,7 +28,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/// What multiplies states, counted again by thinking parts away of every state.
+/// Compares each field's estimated contribution to the state count with an exact count.
 class EstimateTest {
 
     record Bounds(@Default("3") int cups, @Default("4") int most, @Default("7") int unused) {}

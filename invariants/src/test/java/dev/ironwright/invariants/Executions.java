@@ -32,7 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Takes traces step by step: each must be an execution that shows what it is said to show.
+/// Replays reported traces to assert that each is a valid execution that demonstrates its
+/// verdict.
 final class Executions {
 
     private final Stepper stepper;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Checks protocols that are wrong, with one worker and with two.
+/// Test helpers that check erroneous models with one worker and with two.
 final class Failures {
 
     private Failures() {}

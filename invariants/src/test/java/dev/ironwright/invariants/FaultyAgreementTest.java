@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.stream.LongStream;
 
-/// That the checker and the slow reference explorer agree where hosts crash, packets are lost and
-/// doubled, the network falls apart and clocks tick.
+/// Compares the checker with the reference explorer under crashes, packet loss, duplication,
+/// partitions and clocks.
 class FaultyAgreementTest {
 
     private static final int SEEDS = 10;

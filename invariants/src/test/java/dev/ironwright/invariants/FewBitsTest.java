@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.stream.LongStream;
 
-/// That an exact search does not rest on fingerprints: here they have so few bits that most states
-/// share theirs with another.
+/// Tests that an exact search is correct when fingerprints are so short that most collide.
 class FewBitsTest {
 
     private static final int BITS = 5;

@@ -26,7 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// That a search whose disk is full says so, and goes on where there is room.
+/// Tests that a search reports a full disk and can be resumed on another one.
 class FullDiskTest {
 
     private static final int BLOCK = 64;

@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
-/// Code of the model that does not return ends the check all the same; its thread is left behind.
+/// Tests that a check terminates with an error when model code hangs.
 @Timeout(60)
 class HangingTest {
 

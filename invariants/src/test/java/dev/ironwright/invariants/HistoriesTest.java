@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// Whether a history is linearizable, against the definition.
+/// Compares the linearizability checker with a direct implementation of the definition.
 class HistoriesTest {
 
     record Claimed(History history, Sequential<?, ?> specification, int executions)

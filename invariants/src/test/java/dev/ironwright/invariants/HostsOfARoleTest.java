@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What is said of one host, or of every two, of a role that has another number of them.
+/// Tests claims over a single host or pairs of hosts, for roles of various sizes.
 class HostsOfARoleTest {
 
     enum Agree {

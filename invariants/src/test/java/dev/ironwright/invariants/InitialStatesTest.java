@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The hosts' starts may depend on what they share.
+/// Tests initial host states that depend on the shared variables.
 class InitialStatesTest {
 
     /// Runners start somewhere before the shared finish.

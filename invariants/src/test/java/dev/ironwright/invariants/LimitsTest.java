@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/// A search that was cut says so, and says no more than it knows.
+/// Tests that a search that stops at a limit is reported as incomplete.
 @Timeout(120)
 class LimitsTest {
 

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.Map;
 import java.util.Optional;
 
-/// Ten times the hosts take about ten times as long, though a claim is about each two of them and
-/// new channels come with every second state.
+/// Tests that checking scales to hundreds of hosts with a pairwise claim and many channels.
 class ManyHostsTest {
 
     static final class Ring implements Protocol<Ring.Bounds> {

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/// That no order of the search misses anything, on random protocols, most of them under a limit
-/// of depth.
+/// Tests that all search orders agree on random protocols, with and without a depth limit.
 class OrderAgreementTest {
 
     private static final int SEEDS = 15;

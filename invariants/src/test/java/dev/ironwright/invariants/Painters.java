@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Hosts pass on packets that lose strength, and sign the board with their colour: no sense in it, but
-/// claims over all that a claim can range over.
+/// A synthetic test model with claims that use every kind of quantified component.
 final class Painters implements Protocol<Painters.Bounds> {
 
     enum Colour {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Map;
 import java.util.Optional;
 
-/// Two hosts that act at once.
+/// Tests actions that update two hosts atomically.
 class PairActionTest {
 
     /// Replicas that count what they have seen, and meet to take the greater count.

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// That partial-order reduction changes no verdict, on random protocols.
+/// Tests on random protocols that partial-order reduction preserves every verdict.
 class PartialOrderAgreementTest {
 
     private static final Model EVERYTHING = Model.of(RandomErrands.class);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A search that is paused stands still, and goes on as if nothing had been.
+/// Tests that a paused search makes no progress and gives the same result when resumed.
 @Timeout(120)
 class PausingTest {
 

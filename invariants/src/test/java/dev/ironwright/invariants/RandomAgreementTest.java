@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 
-/// That the checker and the slow reference explorer agree on random protocols.
+/// Compares the checker with the reference explorer on random protocols.
 class RandomAgreementTest {
 
     private static final int SEEDS = 25;

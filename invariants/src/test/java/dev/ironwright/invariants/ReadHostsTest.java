@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// An observer that sees all hosts at once.
+/// Tests actions that read the states of all hosts atomically.
 class ReadHostsTest {
 
     /// Workers rest when they have nothing to do; an observer says when all are done.

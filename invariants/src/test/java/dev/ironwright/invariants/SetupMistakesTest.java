@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A setup, bounds or claims that do not fit are refused by name, some before any step is taken.
+/// Tests the errors reported for an invalid setup, bounds or claims.
 class SetupMistakesTest {
 
     record Counter(int n) {}

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/// A cluster whose processes have nothing in common but their files and what they send. Now and then one
-/// is lost with what it did, and another does it again.
+/// A test cluster whose simulated processes share only files and messages. Processes
+/// occasionally fail, and their tasks are retried.
 final class SeveralProcesses implements Cluster {
 
     private static final int PARTITIONS = 3;

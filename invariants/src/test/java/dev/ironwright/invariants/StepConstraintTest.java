@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Map;
 import java.util.Optional;
 
-/// Steps that a search is not to take are skipped with a reason, and nothing else changes.
+/// Tests that step constraints skip exactly the excluded steps and report the reason.
 class StepConstraintTest {
 
     record Bounds(@Default("3") int most, @Default("false") boolean throwing) {}

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A step that goes wrong ends the check with the step's name, its host's state and the way there.
+/// Tests that an error in an action is reported with its name, the host's state and a trace.
 class StepMistakesTest {
 
     record None() {}

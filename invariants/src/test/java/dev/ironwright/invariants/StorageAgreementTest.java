@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 
-/// That what is found does not depend on where it is kept, nor on how often the search was broken off.
+/// Tests that results depend neither on the storage mode nor on interruptions of the search.
 class StorageAgreementTest {
 
     private static final int SEEDS = 10;

@@ -34,8 +34,8 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// That a reduced search finds what the slow reference explorer does, and as many states as there are
-/// classes by brute force, on random protocols.
+/// Tests on random protocols that symmetry reduction preserves verdicts and visits exactly one
+/// state per equivalence class.
 class SymmetryAgreementTest {
 
     private static final int SEEDS = 8;

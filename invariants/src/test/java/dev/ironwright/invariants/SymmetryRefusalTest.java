@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Optional;
 
-/// What is declared interchangeable and is not is found out, with the two that differ.
+/// Tests that an invalid symmetry declaration is rejected with a counterexample.
 class SymmetryRefusalTest {
 
     /// @param favourite the colour that is special, when one is

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// A state or message that can change, or is equal to nothing but itself, ends the check.
+/// Tests that states and messages are rejected if they are mutable or use identity equality.
 class ValueMistakesTest {
 
     record None() {}

@@ -31,7 +31,8 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// In every state every action of every host either can happen or says why it cannot.
+/// Tests that, in every state, each action is either enabled or has a reason for being
+/// disabled.
 class WhyNotTest {
 
     /// An action of a host, with a packet when it receives one that lies there for it.

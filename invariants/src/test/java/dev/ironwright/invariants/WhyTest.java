@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
-/// That a violation says of which tuples, in which part, and whether there was a witness.
+/// Tests that a violation reports its failing values, false conjuncts and witness diagnosis.
 class WhyTest {
 
     record None() {}

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Spaces that are too large for the reference explorer: tables grow while several workers read
-/// them, and all find the same.
+/// Tests that results are independent of the number of workers on large state spaces, where the
+/// transition tables grow during concurrent reads.
 class WorkersTest {
 
     /// Thousands of initial states, from each of which every step is new to the tables.

@@ -28,8 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// That claims say the same when verdicts are remembered by what the claims read, and not by whole
-/// values.
+/// Tests that caching claims by the fields that they read preserves their results.
 class ReadPartsTest {
 
     private static final int NEVER = Integer.MAX_VALUE;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Follows hosts whose logs grow.
+/// Tests conformance checking of logs that are still being written.
 class FollowerTest {
 
     private static final String ENDING = ".log";

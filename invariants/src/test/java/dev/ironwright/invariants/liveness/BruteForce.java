@@ -4,8 +4,8 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/// What is claimed of a [Rambling], decided by looking at every set of nodes that a behaviour
-/// may visit again and again.
+/// A reference liveness checker for [Rambling] that enumerates every set of nodes that a
+/// behaviour can visit infinitely often.
 record BruteForce(Rambling.Bounds bounds) {
 
     boolean leads() {

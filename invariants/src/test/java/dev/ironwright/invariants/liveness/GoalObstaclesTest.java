@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Why a petition is never granted: each way in which a step on the way there does not happen.
+/// Tests the explanation of an unreachable goal for each kind of blocked action.
 class GoalObstaclesTest {
 
     /// What is wrong with the petition.

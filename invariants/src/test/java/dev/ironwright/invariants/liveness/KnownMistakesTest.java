@@ -18,12 +18,11 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/// Mistakes that other tools have made, or users have made with them, each on the smallest protocol
-/// that shows it.
+/// Regression tests for liveness pitfalls reported in other model checkers.
 ///
-/// Sources: fabracht/tla-rs issues 62 (stuttering), 63 (steps that change nothing) and 64 (components
-/// for counterexamples); tlaplus/tlaplus issues 59 and 644 (symmetry), 710 (long
-/// counterexamples), 839 (constraints) and 1193 (claims that say nothing); stateright pull request 3
+/// Sources: fabracht/tla-rs issues 62 (stuttering), 63 (steps that change nothing) and 64
+/// (components for counterexamples); tlaplus/tlaplus issues 59 and 644 (symmetry), 710 (long
+/// counterexamples), 839 (constraints) and 1193 (vacuous claims); stateright pull request 3
 /// (joins and cycles).
 class KnownMistakesTest {
 

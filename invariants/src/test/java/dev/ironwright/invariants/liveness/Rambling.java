@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// A walk on a small random graph by three actions, some of them fair, with one claim of each
-/// kind.
+/// A test model that walks a small random graph, with three optionally fair actions and one
+/// liveness claim of each kind.
 public final class Rambling implements Protocol<Rambling.Bounds> {
 
     static final int ACTIONS = 3;

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+/// Compares the liveness checker with brute force on small random graphs.
 class RamblingTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(2).withDeadlock(false);

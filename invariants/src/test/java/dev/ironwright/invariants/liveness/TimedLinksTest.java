@@ -24,7 +24,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/// Links that time ends, on random protocols, against a walk through every stay in them.
+/// Compares the tick bounds of proof chain links with exhaustive traversal, on random
+/// protocols.
 class TimedLinksTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1).withDeadlock(false);

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Two hosts that hand tokens to each other and change their minds, as the dice fall; some of it is
-/// fair. There are never more tokens than at the start, so that it ends by itself.
+/// A random test model in which two hosts exchange tokens under random fairness assumptions.
+/// The number of tokens never grows, so the state space is finite.
 public final class Wandering implements Protocol<Wandering.Bounds> {
 
     /// Everything follows from the seed.

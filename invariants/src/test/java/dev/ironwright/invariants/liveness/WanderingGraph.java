@@ -16,7 +16,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// All states of a protocol as values, and what fair behaviours can do in them, decided slowly.
+/// An explicit state graph with a naive fair-cycle search, used as a reference for liveness
+/// tests.
 final class WanderingGraph {
 
     private final List<Fairness> fairness;

@@ -34,7 +34,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Claims about behaviours of hosts and packets, against a slow reading of their definitions.
+/// Compares the liveness checker with a reference implementation on random protocols.
 class WanderingTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(2).withDeadlock(false);

@@ -29,7 +29,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// That whatever order single receives and sends come in, there is a run in atomic steps like it.
+/// Tests that every interleaving of sends and receives reduces to an equivalent atomic
+/// execution.
 class ReductionTest {
 
     private static final Parcel TO_B = new Parcel("a", "b", "ping");

@@ -27,7 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Whatever a state, a packet, a bound or a note says comes back from a scenario as it was.
+/// Tests that unusual strings in states, packets, bounds and notes survive a scenario round
+/// trip.
 class OddTextTest {
 
     private static final List<String> TEXTS =

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Senders hand out parcels, and a porter takes them in or sends them back.
+/// A test model in which senders send parcels to a porter, who accepts or returns them.
 public final class Parcels implements Protocol<Parcels.Bounds> {
 
     public record Bounds(

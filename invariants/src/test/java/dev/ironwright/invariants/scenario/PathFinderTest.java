@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 
-/// From any state, the shortest way on to a goal, to a claim's failure, or to a condition.
+/// Tests shortest paths from a given state to a goal, a violation or a condition.
 class PathFinderTest {
 
     private static final Instance PARCELS = Parcels.within("weights=2");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/// A question keeps its answer back until somebody has given it.
+/// Tests that `ask:` questions are graded, and that their answers stay hidden until solved.
 class QuestionsTest {
 
     private static Replayed taken(String... questions) {

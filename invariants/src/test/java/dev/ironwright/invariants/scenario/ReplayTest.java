@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 
-/// A scenario is followed in its model, and says where it cannot be.
+/// Tests scenario replay and its errors for impossible steps and failed assertions.
 class ReplayTest {
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Optional;
 
-/// The text of a scenario is read and written back, and says where it is wrong.
+/// Tests the parsing, formatting and syntax errors of scenario files.
 class ScenarioTest {
 
     private static final String TEXT =

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// An execution written as a scenario replays to itself, whatever the protocol.
+/// Tests that a trace written as a scenario replays to the same trace.
 class ScenarioWriterTest {
 
     private static final int PROTOCOLS = 16;

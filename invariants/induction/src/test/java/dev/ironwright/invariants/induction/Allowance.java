@@ -2,7 +2,8 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.*;
 
-/// Each host grants its neighbour something, once or as often as it likes, over a network that consumes.
+/// A test model in which each host sends its neighbour a grant, once or repeatedly, over a
+/// non-duplicating network.
 final class Allowance implements Protocol<Allowance.Bounds> {
 
     record Bounds(@Default("false") boolean often) {}

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Decides consecution by listing every type-correct state: slow, and obviously right.
+/// A reference implementation that checks consecution by enumerating all type-correct states.
 final class BruteForce {
 
     private final Instance instance;

@@ -33,7 +33,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/// That the solver breaks what listing every type-correct state breaks, and nothing else.
+/// Compares the induction solver with brute-force enumeration of all type-correct states.
 class InductionAgreementTest {
 
     private static final List<String> CLAIMS =

@@ -28,6 +28,7 @@ import java.util.Set;
 
 import javax.tools.ToolProvider;
 
+/// Tests the verdicts and counterexamples of induction checks on small models.
 class InductionAnswersTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1);

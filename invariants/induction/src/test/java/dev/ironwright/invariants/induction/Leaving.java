@@ -2,7 +2,8 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.*;
 
-/// Counts beyond what its type allows, unless an invariant keeps it from beginning there.
+/// A test model whose counter exceeds its declared range unless an invariant excludes the
+/// pre-state.
 final class Leaving implements Protocol<Leaving.Bounds> {
 
     record Bounds() {}

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.*;
 
-/// A permit that one host has at a time goes round in a message, over a network that consumes.
+/// A test model in which hosts pass a single permit over a non-duplicating network.
 final class Permit implements Protocol<Permit.Bounds> {
 
     record Bounds(@Default("2") int hosts) {}

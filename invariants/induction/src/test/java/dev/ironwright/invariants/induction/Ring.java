@@ -2,7 +2,7 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.*;
 
-/// A token goes round, over a network that may deliver it twice: a bug, unless it is numbered.
+/// A token ring on a duplicating network, which is safe only if the token is numbered.
 final class Ring implements Protocol<Ring.Bounds> {
 
     record Bounds(@Default("2") int hosts) {}

@@ -9,8 +9,7 @@ import dev.ironwright.protocols.Conjunction;
 
 import java.util.List;
 
-/// Like [TinyProtocol], over the network that keeps everything, with hosts that look at all that was
-/// sent to them.
+/// A variant of [TinyProtocol] whose hosts read their entire inbox on a duplicating network.
 final class TinyInbox implements Protocol<Bounds> {
 
     @Override

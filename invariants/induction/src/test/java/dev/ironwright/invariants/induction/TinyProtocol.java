@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// A protocol without sense, so small that all its type-correct states can be listed. What its actions
-/// do and its claims say is drawn at random.
+/// A model with random actions and claims, small enough to enumerate all type-correct states.
 final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
 
     record Bounds(@Default("0") long seed, @Default("5") int rarity) {

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.*;
 
-/// Counts without a limit that its type would know.
+/// A test model whose counter has no declared range.
 final class Unlimited implements Protocol<Unlimited.Bounds> {
 
     record Bounds() {}

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Advice for models of which one knows what would make their states fewer.
+/// Tests the suggested state-space reductions on models whose best reduction is known.
 class AdviceTest {
 
     record Bounds(@Default("3") int voters, @Default("NONE") Special special) {}

@@ -33,7 +33,7 @@ import java.util.OptionalInt;
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
 
-/// What a model says stays text in each kind of file.
+/// Tests that text from a model is escaped correctly in every export format.
 class FileFormatsTest {
 
     private static final String WORDS = "</script><b>&amp; {{steps}} end; # \"q\" **x** \\n é";

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a protocol draws is drawn, wherever it says, and no text lies on another.
+/// Tests that state pictures follow the model's placement and have no overlapping text.
 class PictureDiagramTest {
 
     /// Hosts that stand as the bounds say, and send everything to everybody.

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+/// Tests that the elements of a state machine diagram do not overlap.
 class StateDiagramTest {
 
     /// Neither boxes nor labels lie on each other, and no line goes through either.

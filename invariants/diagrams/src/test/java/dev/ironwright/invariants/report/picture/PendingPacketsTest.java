@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A packet is pending while its receiver would do something new with it.
+/// Tests that a packet counts as pending only while its delivery would change the state.
 class PendingPacketsTest {
 
     /// Hosts that learn the latest number, and act when two have voted.

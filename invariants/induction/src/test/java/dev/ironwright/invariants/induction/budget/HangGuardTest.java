@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Code of the model that does not return while an induction is decided.
+/// Tests the detection of model code that hangs during an induction check.
 class HangGuardTest {
 
     private static final Mistake.Site HERE = Mistake.Site.of(HangGuardTest.class, "step");
