@@ -78,7 +78,9 @@ public final class StateClaims {
         var last = values.idsOf(trace.last());
         if (trace.transitions().isEmpty()) {
             return asViolations(
-                    IntStream.concat(claims.broken(last), claims.initialRefinementViolations(last)), last, last);
+                    IntStream.concat(claims.broken(last), claims.initialRefinementViolations(last)),
+                    last,
+                    last);
         }
         var before = values.idsOf(trace.states().get(trace.length() - 2));
         var broken = claims.broken(Arrival.of(before, last));
@@ -91,7 +93,10 @@ public final class StateClaims {
         var last = values.idsOf(trace.last());
         boolean begins = trace.transitions().isEmpty();
         var before = begins ? last : values.idsOf(trace.states().get(trace.length() - 2));
-        var wrong = begins ? claims.initialRefinementViolations(last) : claims.broken(Arrival.of(before, last));
+        var wrong =
+                begins
+                        ? claims.initialRefinementViolations(last)
+                        : claims.broken(Arrival.of(before, last));
         return IntStream.concat(claims.broken(last), wrong)
                 .mapToObj(claim -> explained(claim, claims.failures(claim, before, last)))
                 .toList();

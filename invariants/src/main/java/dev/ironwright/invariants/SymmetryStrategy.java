@@ -69,7 +69,8 @@ final class SymmetryStrategy {
     private Report asNeeded() {
         if (!declared() || !canReduce() || plan.maxStates() <= plan.many()) {
             return unreduced(
-                    "The state limit is too low to need symmetry reduction, or the" + " search options do not support it.");
+                    "The state limit is too low to need symmetry reduction, or the"
+                            + " search options do not support it.");
         }
         var small = search(plan.withSymmetry(Plan.Symmetry.OFF).withMaxStates(plan.many()));
         if (!stoppedAtMany(small)) {
@@ -95,7 +96,8 @@ final class SymmetryStrategy {
                 && depth < whole) {
             var why =
                     later.symmetry().reduced()
-                            ? "The search with symmetry reduction stopped at a smaller" + " depth, so the unreduced search is reported."
+                            ? "The search with symmetry reduction stopped at a smaller"
+                                    + " depth, so the unreduced search is reported."
                             : later.symmetry().why();
             return first.withVerdict(new Verdict.HoldsWithin(limit, whole, unreached))
                     .withSymmetry(new SymmetryUse(false, why));

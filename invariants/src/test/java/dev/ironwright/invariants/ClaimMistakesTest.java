@@ -146,7 +146,7 @@ class ClaimMistakesTest {
         var failed = Failures.of(only(claim), Plan.DEFAULT);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.CLAIM_THREW, mistake.kind());
-        assertTrue(mistake.what().contains("claim=" + claim), mistake::what);
+        assertTrue(mistake.what().contains(" " + claim + "["), mistake::what);
         assertTrue(mistake.site().type().endsWith(claim));
         assertEquals(Optional.of(length), failed.trace().map(Trace::length));
     }
@@ -241,6 +241,6 @@ class ClaimMistakesTest {
         var report = Failures.report(Moody.class, Plan.DEFAULT.withWorkers(1));
         var failed = (Verdict.Failed) report.verdict();
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
-        assertTrue(failed.mistake().what().contains("claim=ChangesItsMind"));
+        assertTrue(failed.mistake().what().contains("the same values: ChangesItsMind"));
     }
 }

@@ -158,7 +158,7 @@ class ConformTest {
                         + "\n");
         var run = Run.of("conform", logs().toString());
         assertEquals(17, run.exit(), () -> run.out() + run.err());
-        assertTrue(run.verdict().contains("a packet was received that nobody sent"), run::verdict);
+        assertTrue(run.verdict().contains("a packet was received but never sent"), run::verdict);
     }
 
     /// A server may be stopped before it has written anything.
@@ -183,7 +183,7 @@ class ConformTest {
     void refusesAFolderWithoutLogs() {
         var run = Run.of("conform", folder.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("no host has written a log here"), run::err);
+        assertTrue(run.err().contains("no step logs found in"), run::err);
     }
 
     @ParameterizedTest
@@ -197,6 +197,6 @@ class ConformTest {
         var run = Run.of("conform", logs().toString());
         assertEquals(exit, run.exit(), () -> run.out() + run.err());
         assertEquals(
-                !remember, run.verdict().contains("began again in another state"), run::verdict);
+                !remember, run.verdict().contains("restarted in a different state"), run::verdict);
     }
 }

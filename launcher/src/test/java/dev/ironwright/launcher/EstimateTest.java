@@ -124,8 +124,8 @@ class EstimateTest {
         // 4 guests with 0 to 3 tickets: 4^4 states, or 35 where only their number counts.
         var applied = run.verdict();
         assertTrue(applied.startsWith("Applied: Declare the hosts of Guest"), run.out());
-        assertTrue(applied.contains("before: 256 states, which are all"), applied);
-        assertTrue(applied.contains("after: 35 states, which are all"), applied);
+        assertTrue(applied.contains("before: 256 states (complete)"), applied);
+        assertTrue(applied.contains("after: 35 states (complete)"), applied);
         assertTrue(applied.contains("write .symmetric(Guest.class) in the setup"), applied);
         assertTrue(applied.endsWith("check " + file + " --symmetry on"), applied);
         assertEquals(TICKETS, Files.readString(file));

@@ -108,7 +108,7 @@ class InductTest {
         assertEquals("unknown", run.json().get("verdict").getAsString());
         var text = induct(proof("--max-time", "1ms", "--expect", "unknown"));
         assertEquals(0, text.exit(), text.out() + text.err());
-        assertTrue(text.out().contains("not yet known: the time was over"), text.out());
+        assertTrue(text.out().contains("not yet known: the time limit was reached"), text.out());
         assertEquals(19, induct(proof("--max-time", "1ms", "--expect", "inductive")).exit());
     }
 
@@ -161,9 +161,9 @@ class InductTest {
     @CsvSource(
             textBlock =
                     """
-                    paxos-votes, Agreement, does not know which
+                    paxos-votes, Agreement, needs a finite domain
                     lock, Nothing, no such claim
-                    lock, EpochGrows, claims on states
+                    lock, EpochGrows, only state invariants
                     """)
     void whatCannotBeAskedIsRefused(String model, String invariant, String why) {
         var run = Run.of("induct", model, "--invariant", invariant);

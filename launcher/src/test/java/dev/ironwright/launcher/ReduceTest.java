@@ -97,7 +97,11 @@ class ReduceTest {
         assertEquals(12, run.exit());
         var reduced = Run.of("reduce", file("bug.itf.json"));
         assertEquals(151, reduced.exit());
-        assertTrue(reduced.err().contains("shared variables are no packets"), reduced.err());
+        assertTrue(
+                reduced.err()
+                        .replaceAll("\\s+", " ")
+                        .contains("shared variables cannot be expressed as sends"),
+                reduced.err());
     }
 
     @Test

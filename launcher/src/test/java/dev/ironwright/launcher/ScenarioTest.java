@@ -146,10 +146,10 @@ class ScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    host0: Grant               | host1: Grant             | my.scenario:6: host1: Grant is not possible: it is not enabled: does not hold the lock
-                    check: host0.held == false | check: host0.epoch == 2  | my.scenario:8: check: host0.epoch == 2 is not so: host0.epoch is 1
-                    check: host0.held == false | check: violates HolderIsLast | is not so: it holds
-                    model: lock                | model: lock:keeps-the-lock | the claim HolderIsLast is false here
+                    host0: Grant               | host1: Grant             | my.scenario:6: host1: Grant is not possible: the step is not enabled: does not hold the lock
+                    check: host0.held == false | check: host0.epoch == 2  | my.scenario:8: check: host0.epoch == 2 failed: host0.epoch is 1
+                    check: host0.held == false | check: violates HolderIsLast | failed: the claim holds
+                    model: lock                | model: lock:keeps-the-lock | claim HolderIsLast is violated by
                     """)
     void whatIsNoLongerSoEndsWith17(String old, String changed, String why) throws IOException {
         var run = Run.of("scenario", file(STORY.replace(old, changed)));
@@ -162,7 +162,7 @@ class ScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    host0: Grant | host0 Grant     | my.scenario:6: a line is a step
+                    host0: Grant | host0 Grant     | my.scenario:6: expected a step
                     model: lock  | model: lok      | Did you mean lock?
                     model: lock  | model: lock\\nset: hosts=0  | bound out of range
                     """)
@@ -267,7 +267,7 @@ class ScenarioTest {
         assertTrue(text.contains("\nhost1: Accept <- host0 Transfer\n"), text);
         var run = Run.of("scenario", kept.toString());
         assertEquals(17, run.exit(), run.out());
-        assertTrue(run.out().contains("write `check: violates HolderIsLast`"), run.out());
+        assertTrue(run.out().contains("add `check: violates HolderIsLast`"), run.out());
     }
 
     @Test

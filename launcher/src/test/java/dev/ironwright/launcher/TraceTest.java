@@ -95,11 +95,11 @@ class TraceTest {
             delimiter = '|',
             textBlock =
                     """
-                    {}                                             | missing=states
-                    []                                             | a trace is a JSON object
+                    {}                                             | expected the key "states"
+                    []                                             | expected a JSON object
                     {"states":[]}                                  | at least one state
-                    {"states":[{"x":{"#bigint":"1"}}]}             | missing=hosts
-                    nonsense                                       | a trace is a JSON object
+                    {"states":[{"x":{"#bigint":"1"}}]}             | expected the key "hosts"
+                    nonsense                                       | expected a JSON object
                     """)
     void refusesWhatIsNoTrace(String text, String why) throws IOException {
         Files.writeString(file, text);

@@ -148,7 +148,8 @@ class LivenessTest {
                         .map(link -> link.timing().orElseThrow())
                         .toList();
         assertEquals(
-                List.of("time leads on, after 2 ticks at most", "its step reads a clock"), timings);
+                List.of("it waits for clock ticks (at most 2 ticks)", "its step reads a clock"),
+                timings);
         var untimed = check("lock", "fair=true").claims().getFirst().chains().get(1).links();
         assertTrue(untimed.stream().allMatch(link -> link.timing().isEmpty()));
     }

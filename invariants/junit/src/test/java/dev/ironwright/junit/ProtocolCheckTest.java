@@ -170,7 +170,7 @@ class ProtocolCheckTest {
                 assertThrows(AssertionFailedError.class, () -> assertReplays(new Ticket(), file));
         assertTrue(
                 String.valueOf(failure.getMessage())
-                        .startsWith(file + ":7: check: host1.holds == false is not so"),
+                        .startsWith(file + ":7: check: host1.holds == false failed"),
                 failure::getMessage);
     }
 

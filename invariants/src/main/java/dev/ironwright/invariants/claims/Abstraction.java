@@ -39,11 +39,13 @@ final class Abstraction {
             if (there.size() != 1 || there.getFirst().many()) {
                 throw Mistake.malformed(
                         type.record(),
-                        ("refinement %s quantifies over its component %s, but an" + " abstraction needs exactly one value for each state")
+                        ("refinement %s quantifies over its component %s, but an"
+                                        + " abstraction needs exactly one value for each state")
                                 .formatted(
                                         type.name(),
                                         type.record().getRecordComponents()[component].getName()),
-                        "Use Hosts<…> or Packets<…> to receive all hosts or packets" + " as one value.");
+                        "Use Hosts<…> or Packets<…> to receive all hosts or packets"
+                                + " as one value.");
             }
             places.add(there.getFirst());
         }
@@ -98,7 +100,10 @@ final class Abstraction {
                     evaluator.answer(
                             refinement,
                             "abstraction",
-                            () -> Objects.requireNonNull(refinement.abstraction(), "abstraction() returned null"));
+                            () ->
+                                    Objects.requireNonNull(
+                                            refinement.abstraction(),
+                                            "abstraction() returned null"));
             Integer id = ids.putIfAbsent(equivalence.wrap(value), values.size());
             if (id == null) {
                 id = values.size();

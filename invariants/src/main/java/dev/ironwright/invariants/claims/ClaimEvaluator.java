@@ -233,11 +233,14 @@ public final class ClaimEvaluator {
             case Final c -> !c.holds();
             case Reachable c -> c.holds();
             case StepConstraint _ ->
-                    throw new IllegalStateException("a step constraint cannot be evaluated on a state");
+                    throw new IllegalStateException(
+                            "a step constraint cannot be evaluated on a state");
             case Temporal _ ->
-                    throw new IllegalStateException("a temporal claim requires the liveness checker");
+                    throw new IllegalStateException(
+                            "a temporal claim requires the liveness checker");
             case Refinement<?> _ ->
-                    throw new IllegalStateException("a refinement must be checked by RefinementTable");
+                    throw new IllegalStateException(
+                            "a refinement must be checked by RefinementTable");
             case Witnessed<?> c -> lacksWitness(c, candidates);
         };
     }
@@ -295,6 +298,8 @@ public final class ClaimEvaluator {
                 "a claim threw %s while evaluating %s: %s"
                         .formatted(thrown.getClass().getSimpleName(), claim, thrown.getMessage()),
                 UsualCause.of(
-                        thrown, "Check for a case that the claim does not handle, such as an" + " empty list."));
+                        thrown,
+                        "Check for a case that the claim does not handle, such as an"
+                                + " empty list."));
     }
 }

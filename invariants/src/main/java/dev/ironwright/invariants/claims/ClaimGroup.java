@@ -95,7 +95,9 @@ final class ClaimGroup implements StateCheck {
 
     /// Returns true if all tuples hold in `state`, given that they held in `before`.
     boolean holds(int[] before, int[] state) {
-        return memory.verdicts().keyedByReads() ? allHold(before, state) : stillHolds(before, state);
+        return memory.verdicts().keyedByReads()
+                ? allHold(before, state)
+                : stillHolds(before, state);
     }
 
     /// Requires that this group has checked `before`, so that its reads there are recorded.
@@ -228,7 +230,8 @@ final class ClaimGroup implements StateCheck {
                 return known == GroupVerdicts.HOLDS;
             }
             boolean holds = evaluateTuples(place, element, before, state);
-            memory.recordEvaluation(singleLookup ? GroupTuples.ALL : place, element, before, state, holds);
+            memory.recordEvaluation(
+                    singleLookup ? GroupTuples.ALL : place, element, before, state, holds);
             var next = memory.verdicts();
             next.put(place, key(next, place, element, before, state), holds);
             return holds;

@@ -181,7 +181,8 @@ final class ClaimTable {
         return true;
     }
 
-    private static boolean stillHolds(Dependents[] dependentsOfParts, int slot, int[] before, int[] state) {
+    private static boolean stillHolds(
+            Dependents[] dependentsOfParts, int slot, int[] before, int[] state) {
         for (var dependents : dependentsOfParts) {
             if (!dependents.stillHolds(slot, before, state)) {
                 return false;
@@ -312,12 +313,15 @@ final class ClaimTable {
             int changed = slot;
             var more =
                     (slot < known ? fresh : dependentsOfParts.values())
-                            .stream().filter(dependents -> dependents.place.reads(changed)).toList();
+                            .stream()
+                                    .filter(dependents -> dependents.place.reads(changed))
+                                    .toList();
             if (slot >= known) {
                 bySlot[slot] = more.toArray(Dependents[]::new);
             } else if (!more.isEmpty()) {
                 bySlot[slot] =
-                        ObjectArrays.concat(bySlot[slot], more.toArray(Dependents[]::new), Dependents.class);
+                        ObjectArrays.concat(
+                                bySlot[slot], more.toArray(Dependents[]::new), Dependents.class);
             }
         }
         return bySlot;

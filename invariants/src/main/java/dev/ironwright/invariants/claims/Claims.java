@@ -92,7 +92,10 @@ public final class Claims implements Monitor {
         allRefinements = refinements.values().toArray(RefinementTable[]::new);
         contexts = new StepCache(tables, places, allStepInvariants, allRefinements);
         if (goals.length > MAX_GOALS) {
-            throw new IllegalArgumentException(("the model has %d reachability goals, but at most 64 are supported;" + " remove or combine some").formatted(goals.length));
+            throw new IllegalArgumentException(
+                    ("the model has %d reachability goals, but at most 64 are supported;"
+                                    + " remove or combine some")
+                            .formatted(goals.length));
         }
     }
 
@@ -152,7 +155,8 @@ public final class Claims implements Monitor {
             return !all[claim].holds(state);
         }
         return before == null
-                ? tables.leadIn().isEmpty() && initialRefinementViolations(state.state()).anyMatch(i -> i == claim)
+                ? tables.leadIn().isEmpty()
+                        && initialRefinementViolations(state.state()).anyMatch(i -> i == claim)
                 : !holdsForStep(claim, state, before);
     }
 
@@ -385,8 +389,9 @@ public final class Claims implements Monitor {
         return new Mistake(
                         Mistake.Kind.UNSTABLE,
                         Mistake.Site.of(type.record()),
-                        "a claim returned different results for the same values:" + type.name(),
-                        "Make the claim deterministic: do not use clocks, randomness" + " or static variables, and do not modify the state.")
+                        "a claim returned different results for the same values: " + type.name(),
+                        "Make the claim deterministic: do not use clocks, randomness"
+                                + " or static variables, and do not modify the state.")
                 .asException();
     }
 
@@ -394,7 +399,9 @@ public final class Claims implements Monitor {
     public long[] tuples() {
         return IntStream.range(0, all.length)
                 .mapToLong(i ->
-                        refinements.containsKey(i) ? refinements.get(i).evaluations() : all[i].tuples())
+                        refinements.containsKey(i)
+                                ? refinements.get(i).evaluations()
+                                : all[i].tuples())
                 .toArray();
     }
 

@@ -53,7 +53,8 @@ final class GroupMemory {
         this.source = source;
         aboutSteps = places.stream().anyMatch(ChangedPlace.class::isInstance);
         unreadable =
-                tables.width() > MAX_STATE_WIDTH || places.stream().mapToInt(GroupMemory::values).sum() < 2;
+                tables.width() > MAX_STATE_WIDTH
+                        || places.stream().mapToInt(GroupMemory::values).sum() < 2;
         verdicts = byViews();
     }
 
@@ -95,7 +96,8 @@ final class GroupMemory {
             reviewTracking(reading);
         } else if (!unreadable) {
             var now = state.clone();
-            evaluated.add(new Evaluation(place, element, aboutSteps ? before.clone() : now, now, holds));
+            evaluated.add(
+                    new Evaluation(place, element, aboutSteps ? before.clone() : now, now, holds));
             if (evaluated.size() == source.many() / 2) {
                 startCounting();
             } else if (evaluated.size() >= source.many()) {
@@ -118,7 +120,9 @@ final class GroupMemory {
         if (!unreadable) {
             var reader = new GroupReading(tables, source.readClaims(), places);
             for (var it : evaluated) {
-                boolean holds = tuples.replayWithTracking(reader, it.place, it.element, it.before, it.state);
+                boolean holds =
+                        tuples.replayWithTracking(
+                                reader, it.place, it.element, it.before, it.state);
                 reader.expect(holds == it.holds);
             }
             reading = reader;

@@ -100,7 +100,8 @@ final class GroupReading {
         var next = new Numbers(seen.first);
         var copies = values.stream().<Object>map(value -> watched(value, next)).toList();
         if (next.now != seen.first + seen.read.size()) {
-            throw new IllegalStateException("the number of tracked values does not match the slots of " + seen.part);
+            throw new IllegalStateException(
+                    "the number of tracked values does not match the slots of " + seen.part);
         }
         return copies;
     }

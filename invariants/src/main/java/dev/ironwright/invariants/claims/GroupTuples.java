@@ -50,7 +50,8 @@ final class GroupTuples {
     ///
     /// @param place the index of the part, or [#ALL]
     /// @return true if the instrumented claims hold for these tuples
-    boolean replayWithTracking(GroupReading reader, int place, int element, int[] before, int[] state) {
+    boolean replayWithTracking(
+            GroupReading reader, int place, int element, int[] before, int[] state) {
         reading = reader;
         replaying = true;
         boolean holds =
@@ -86,7 +87,8 @@ final class GroupTuples {
         var values = values(before, state);
         var chosen = candidates(before, state);
         assignments.forEach((evaluator, all) ->
-                all.forEach(assignment -> evaluator.failures(stateComponents(assignment, values), chosen, into)));
+                all.forEach(assignment ->
+                        evaluator.failures(stateComponents(assignment, values), chosen, into)));
     }
 
     /// Returns true if all tuples that contain this element of this part hold.
@@ -158,7 +160,8 @@ final class GroupTuples {
         return candidates == null ? List.of() : candidates.values(candidates.view(before, state));
     }
 
-    private static List<List<?>> stateComponents(ImmutableIntArray assignment, List<List<?>> values) {
+    private static List<List<?>> stateComponents(
+            ImmutableIntArray assignment, List<List<?>> values) {
         return assignment.stream().<List<?>>mapToObj(values::get).toList();
     }
 }

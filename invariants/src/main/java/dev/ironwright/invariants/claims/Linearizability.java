@@ -36,10 +36,12 @@ public final class Linearizability {
     ///
     /// @param times the execution count of each operation, by client and index
     /// @param results the results that each client's pending operation could return
-    private record Configuration(Object state, List<List<Integer>> times, List<Set<Object>> results) {}
+    private record Configuration(
+            Object state, List<List<Integer>> times, List<Set<Object>> results) {}
 
     public boolean explain(Linearizable claim) {
-        return !configs(new Key(claim.specification(), claim.executions(), claim.history())).isEmpty();
+        return !configs(new Key(claim.specification(), claim.executions(), claim.history()))
+                .isEmpty();
     }
 
     private Set<Configuration> configs(Key key) {
@@ -85,11 +87,13 @@ public final class Linearizability {
     private static Configuration invoked(Configuration config, int client) {
         var mine = new ArrayList<>(config.times.get(client));
         mine.add(0);
-        return new Configuration(config.state, with(config.times, client, List.copyOf(mine)), config.results);
+        return new Configuration(
+                config.state, with(config.times, client, List.copyOf(mine)), config.results);
     }
 
     private static Configuration returned(Configuration config, int client) {
-        return new Configuration(config.state, config.times, with(config.results, client, Set.of()));
+        return new Configuration(
+                config.state, config.times, with(config.results, client, Set.of()));
     }
 
     /// Returns all configurations reachable by executing further operations.
@@ -138,7 +142,8 @@ public final class Linearizability {
                                         .addAll(config.results.get(client))
                                         .add(answer.result())
                                         .build());
-        return new Configuration(answer.state(), with(config.times, client, List.copyOf(mine)), results);
+        return new Configuration(
+                answer.state(), with(config.times, client, List.copyOf(mine)), results);
     }
 
     private static <T> List<T> with(List<T> list, int place, T value) {

@@ -45,7 +45,8 @@ final class ReadClaims {
     private ClaimEvaluator copy(ClaimEvaluator evaluator) {
         var type = evaluator.type();
         if (type.is(Linearizable.class)) {
-            throw new IllegalArgumentException("read tracking does not support the linearizability claim " + type.name());
+            throw new IllegalArgumentException(
+                    "read tracking does not support the linearizability claim " + type.name());
         }
         var record = readings.copyOf(type.record()).asSubclass(Claim.class);
         var domains = evaluator.domains().stream().<List<?>>map(readings::copies).toList();

@@ -102,7 +102,8 @@ final class RefinementLikeness implements Runnable {
                 throw e.mistake().kind() == Mistake.Kind.NOT_SYMMETRIC
                         ? e
                         : differs(
-                                "the abstraction function fails when interchangeable" + " hosts or values are swapped",
+                                "the abstraction function fails when interchangeable"
+                                        + " hosts or values are swapped",
                                 exchange,
                                 describe(state),
                                 e.mistake().what());
@@ -121,7 +122,8 @@ final class RefinementLikeness implements Runnable {
                                 .equals(exchange.images().of(abstraction.value(abstractState)));
         if (known != null && known != other || !named) {
             throw differs(
-                    "the abstraction function gives inconsistent results when" + " interchangeable hosts or values are swapped",
+                    "the abstraction function gives inconsistent results when"
+                            + " interchangeable hosts or values are swapped",
                     exchange,
                     describe(state) + " maps to " + abstraction.value(abstractState),
                     describe(image) + " maps to " + abstraction.value(other));
@@ -133,7 +135,8 @@ final class RefinementLikeness implements Runnable {
             var image = image(state, exchange);
             if (refinement.mapsToInitial(state) != refinement.mapsToInitial(image)) {
                 throw differs(
-                        "swapping interchangeable hosts or values changes whether the" + " specification allows an initial state",
+                        "swapping interchangeable hosts or values changes whether the"
+                                + " specification allows an initial state",
                         exchange,
                         describe(state),
                         describe(image));
@@ -148,7 +151,8 @@ final class RefinementLikeness implements Runnable {
             var after = image(step.after, exchange);
             if (refinement.allows(before, after) != allowed) {
                 throw differs(
-                        "swapping interchangeable hosts or values changes whether the" + " specification allows a step",
+                        "swapping interchangeable hosts or values changes whether the"
+                                + " specification allows a step",
                         exchange,
                         describe(step.before) + " → " + describe(step.after),
                         describe(before) + " → " + describe(after));

@@ -123,7 +123,8 @@ final class RefinementTable {
         if (!tables.optimizations().enabled()) {
             synchronized (tables) {
                 successors.clear();
-                return shortestPath(abstraction.value(from), abstraction.value(to), before).isPresent();
+                return shortestPath(abstraction.value(from), abstraction.value(to), before)
+                        .isPresent();
             }
         }
         int known = verdicts.get(from, to);
@@ -134,7 +135,8 @@ final class RefinementTable {
         synchronized (tables) {
             int known = verdicts.get(from, to);
             if (known == PairMap.ABSENT) {
-                var shortestPath = shortestPath(abstraction.value(from), abstraction.value(to), before);
+                var shortestPath =
+                        shortestPath(abstraction.value(from), abstraction.value(to), before);
                 known = shortestPath.isPresent() ? HOLDS : VIOLATED;
                 verdicts.put(from, to, known);
                 onStepChecked.accept(before.clone(), after.clone());
@@ -214,7 +216,9 @@ final class RefinementTable {
                     states.stream().map(abstraction::of).<Object>map(abstraction::value).toList();
             var steps = new ArrayList<List<Action<?>>>();
             for (int i = 0; i + 2 < values.size(); i++) {
-                steps.add(shortestPath(values.get(i), values.get(i + 1), states.get(i)).orElse(List.of()));
+                steps.add(
+                        shortestPath(values.get(i), values.get(i + 1), states.get(i))
+                                .orElse(List.of()));
             }
             return new AbstractRun(values, steps, nearest(values, states.getLast()));
         }

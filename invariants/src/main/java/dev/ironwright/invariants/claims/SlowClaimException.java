@@ -10,7 +10,7 @@ public final class SlowClaimException extends RuntimeException {
     private final String claim;
 
     SlowClaimException(String claim) {
-        super("the time limit was exceeded while evaluating claim" + claim);
+        super("the time limit was exceeded while evaluating claim " + claim);
         this.claim = claim;
     }
 

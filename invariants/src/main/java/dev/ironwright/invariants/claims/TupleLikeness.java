@@ -72,7 +72,8 @@ final class TupleLikeness implements Runnable {
                     if (!domain.contains(image)) {
                         throw AsymmetryMistake.differs(
                                 evaluator.type().record(),
-                                "a parameter ranges over only some of the" + " interchangeable hosts or values",
+                                "a parameter ranges over only some of the"
+                                        + " interchangeable hosts or values",
                                 exchange.words(),
                                 "ranges over " + value,
                                 "does not range over " + image);

@@ -110,7 +110,8 @@ public final class Follower {
             case Outcome.OneOf<?>(var several) -> several;
             case Outcome.Skip<?> _, Outcome.Stay<?> _ ->
                     throw new UnreadableLogException(
-                            "the model defines no initial state for host" + instance.hosts().get(host));
+                            "the model defines no initial state for host "
+                                    + instance.hosts().get(host));
         };
     }
 
@@ -216,13 +217,17 @@ public final class Follower {
     private void enter(StepFile file) throws IOException {
         var line = file.line();
         if (line == null || !line.has("state")) {
-            throw new UnreadableLogException(file.place() + ": the log does not begin with the host's initial state. Use the complete" + " log file.");
+            throw new UnreadableLogException(
+                    file.place()
+                            + ": the log does not begin with the host's initial state. Use the"
+                            + " complete log file.");
         }
         var name = LoggedValues.host(line.get("host").getAsString());
         int host = instance.indexOf(name);
         if (host < 0) {
             throw new UnreadableLogException(
-                    ("%s: the logged host %s is not among the model's hosts %s. Check" + " the model and its bounds.")
+                    ("%s: the logged host %s is not among the model's hosts %s. Check"
+                                    + " the model and its bounds.")
                             .formatted(file.place(), name, instance.hosts()));
         }
         var start =
@@ -231,7 +236,8 @@ public final class Follower {
                         .findFirst()
                         .orElseThrow(() ->
                                 new UnreadableLogException(
-                                        ("%s: the logged initial state %s differs from" + " the model's, %s. Check the model and its" + " bounds.")
+                                        ("%s: the logged initial state %s differs from the model's,"
+                                                        + " %s. Check the model and its bounds.")
                                                 .formatted(
                                                         file.place(),
                                                         line.get("state"),
@@ -379,7 +385,8 @@ public final class Follower {
                         .findFirst();
         if (state.isEmpty()) {
             throw new DifferenceException(
-                    ("the host restarted in a different state; its state before the" + " restart was %s")
+                    ("the host restarted in a different state; its state before the"
+                                    + " restart was %s")
                             .formatted(now.state(course.host)),
                     Optional.empty());
         }

@@ -34,7 +34,7 @@ record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "the model has no role for host" + host));
+                                        "the model has no role for host " + host));
         var state = Follower.starts(instance, instance.indexOf(role)).getFirst().next();
         return new KnownHosts(
                 instance,

@@ -181,7 +181,8 @@ final class LoggedValues {
     private static IllegalArgumentException unknown(JsonElement json, Class<?> type, String name) {
         return type.isInterface() && !type.isSealed()
                 ? new IllegalArgumentException(
-                        ("the hosts ran a %s that is not in the model; supply it with" + " conform --app %s.java")
+                        ("the hosts ran a %s that is not in the model; supply it with"
+                                        + " conform --app %s.java")
                                 .formatted(type.getSimpleName(), name))
                 : unreadable(json, type);
     }

@@ -87,7 +87,8 @@ public final class Logs implements Closeable {
                 var one = begins.getFirst().get(key);
                 if (one == null || !one.equals(begins.get(i).get(key))) {
                     throw new UnreadableLogException(
-                            ("%s: this log and %s are from different systems (\"%s\"" + " is %s here). Use the logs of a single run.")
+                            ("%s: this log and %s are from different systems (\"%s\""
+                                            + " is %s here). Use the logs of a single run.")
                                     .formatted(
                                             files.get(i).place(),
                                             files.getFirst().place(),

@@ -67,7 +67,10 @@ final class StepFile implements Closeable {
                 throw new UnreadableLogException(damage);
             }
             if (line == null) {
-                damage = place() + ": malformed log entry; expected a JSON object, but found " + text;
+                damage =
+                        place()
+                                + ": malformed log entry; expected a JSON object, but found "
+                                + text;
                 if (!isTruncated(text)) {
                     throw new UnreadableLogException(damage);
                 }

@@ -70,7 +70,8 @@ final class StepReader {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "no action of the model receives the message type" + name));
+                                        "no action of the model receives the message type "
+                                                + name));
         var source = LoggedValues.host(letter.get("host").getAsString());
         return new Packet<>(source, self, (Message) values.of(json, TypeToken.of(message)));
     }
@@ -100,7 +101,8 @@ final class StepReader {
                     case Outcome.Move<?> move -> List.of(move);
                     case Outcome.OneOf<?>(var several) -> several;
                 };
-        Optional<String> difference = Optional.of("the logged action has no possible outcome in the model");
+        Optional<String> difference =
+                Optional.of("the logged action has no possible outcome in the model");
         for (var move : moves) {
             var sent =
                     move.sent().stream()
@@ -230,7 +232,7 @@ final class StepReader {
                         .action(name)
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "the model has no action named" + name));
+                                        "the model has no action named " + name));
         return construct(type, parameters.asList().iterator());
     }
 
@@ -267,7 +269,9 @@ final class StepReader {
             case ReadInbox each -> each.step(state, inbox(each, host, inbox), at);
             case PairAction _, HostSharedAction _, SharedAction _, ReadHosts _ ->
                     throw new IllegalArgumentException(
-                            "running hosts communicate only by packets, but shared" + " state is accessed by the logged action" + action.getClass().getSimpleName());
+                            "running hosts communicate only by packets, but shared"
+                                    + " state is accessed by the logged action "
+                                    + action.getClass().getSimpleName());
         };
     }
 

@@ -22,7 +22,11 @@ final class ChainRanks implements FixedTuple.Asked {
     /// The name and helpful step of a proof chain's link, which must be the same in every
     /// state.
     private record Shape(String name, Link.Helper helper) {
-@Override public String toString() { return name + " (" + Helpers.text(helper) + ")"; } }
+        @Override
+        public String toString() {
+            return name + " (" + Helpers.text(helper) + ")";
+        }
+    }
 
     /// The rank plus 1: the place of the last link that the state is in, the number of links
     /// at the end.
@@ -50,7 +54,9 @@ final class ChainRanks implements FixedTuple.Asked {
                     claim.getClass(),
                     "the links of chain %s differ between states: %s and %s"
                             .formatted(claim.getClass().getSimpleName(), shape, now),
-                    "Derive link names, actions and hosts only from host ids," + " parameters and bounds. Only a link's condition may depend on" + " the state.");
+                    "Derive link names, actions and hosts only from host ids,"
+                            + " parameters and bounds. Only a link's condition may depend on"
+                            + " the state.");
         }
     }
 }

@@ -77,7 +77,8 @@ final class ClaimDecider {
         var broken = chains.stream().filter(chain -> !chain.sound()).findFirst();
         if (broken.isEmpty() && !holds) {
             throw new IllegalStateException(
-                    "found a liveness counterexample although all links are valid in chain" + type.name());
+                    "found a liveness counterexample although all links are valid in chain "
+                            + type.name());
         }
         var answer =
                 holds && broken.isPresent()

@@ -62,7 +62,8 @@ final class LassoTraces {
                 return new NumberedStep(from, successors.event(s), to);
             }
         }
-        throw new IllegalStateException("the state graph has no transition from state %d to state %d".formatted(from, to));
+        throw new IllegalStateException(
+                "the state graph has no transition from state %d to state %d".formatted(from, to));
     }
 
     private List<Duty> duties(int state, int begin, List<NumberedStep> loop) {

@@ -87,7 +87,10 @@ final class LinkFlaws {
     private void look(NumberedStep edge, int link, boolean helps) {
         int rank = ranks[edge.to()];
         if (rank == ChainRanks.NOWHERE) {
-            add(Kind.GAP, "a step leads to a state that satisfies neither a link nor the goal", edge);
+            add(
+                    Kind.GAP,
+                    "a step leads to a state that satisfies neither a link nor the goal",
+                    edge);
         } else if (rank < link) {
             add(Kind.BACK, "a step leads back to link “" + names.get(rank) + "”", edge);
         } else if (helps && rank == link) {
@@ -134,7 +137,8 @@ final class LinkFlaws {
         longest.filter(span -> span.ticks() > pass.ticks())
                 .ifPresent(span -> {
                     var trace = shown.trace(span.way(), List.of(span.last()));
-                    var what = ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
+                    var what =
+                            ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
                     flaws.put(Kind.LATE, new Flaw(Kind.LATE, what, trace, Optional.empty()));
                 });
         return Helpers.timing(pass)

@@ -101,7 +101,7 @@ final class Loops {
                 }
             }
         }
-        throw new IllegalStateException("cannot complete a fair cycle from state" + from);
+        throw new IllegalStateException("cannot complete a fair cycle from state " + from);
     }
 
     private static List<NumberedStep> wayTo(

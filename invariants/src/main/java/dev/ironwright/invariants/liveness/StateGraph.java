@@ -109,7 +109,8 @@ final class StateGraph {
             }
             firsts[chunks.size() - 1] = number;
             if (!chunks.getLast().add(fingerprint, 0, state, slots)) {
-                throw new IllegalStateException("a state does not fit the packed layout that was widened for it");
+                throw new IllegalStateException(
+                        "a state does not fit the packed layout that was widened for it");
             }
         }
     }

@@ -71,7 +71,8 @@ final class Waits {
     private static String otherwise(Helper helper) {
         return switch (helper) {
             case Helper.Act _ -> "the step would not change the state";
-            case Helper.Deliver _ -> "the packet is not deliverable, or receiving it would not change the state";
+            case Helper.Deliver _ ->
+                    "the packet is not deliverable, or receiving it would not change the state";
             case Helper.Pass _ -> "the clock has reached its last tick or its maximum skew";
         };
     }

@@ -66,7 +66,8 @@ final class CopiedValues {
                 || value.getClass().getName().startsWith("java.time.")) {
             return value;
         }
-        throw new UnreadableException("read tracking does not support values of " + value.getClass());
+        throw new UnreadableException(
+                "read tracking does not support values of " + value.getClass());
     }
 
     private Object record(Record value) {
@@ -130,7 +131,9 @@ final class CopiedValues {
             case ImmutableSet<?> _ -> ImmutableSet.copyOf(copies);
             case List<?> _ -> Collections.unmodifiableList(copies);
             case Set<?> _ -> Collections.unmodifiableSet(new LinkedHashSet<>(copies));
-            default -> throw new UnreadableException("read tracking does not support the collection " + values.getClass());
+            default ->
+                    throw new UnreadableException(
+                            "read tracking does not support the collection " + values.getClass());
         };
     }
 
@@ -191,6 +194,7 @@ final class CopiedValues {
         if (original.getClass().getName().startsWith("com.google.common.collect.NaturalOrdering")) {
             return (Comparator) original;
         }
-        throw new UnreadableException("read tracking does not support the comparator " + original.getClass());
+        throw new UnreadableException(
+                "read tracking does not support the comparator " + original.getClass());
     }
 }

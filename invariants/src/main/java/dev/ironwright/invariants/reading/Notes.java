@@ -125,7 +125,9 @@ public final class Notes {
         }
         locations.computeIfAbsent(value, _ -> new ArrayList<>(1)).add(location);
         for (var field : fields.computeIfAbsent(value.getClass(), Notes::fieldsOf)) {
-            watch(get(field, value), new Location(location.value, location.read.then(field.getName())));
+            watch(
+                    get(field, value),
+                    new Location(location.value, location.read.then(field.getName())));
         }
     }
 

@@ -14,7 +14,9 @@ public record Breach(Rule rule, IoEvent first, int place, IoEvent second, int ot
                 "a step must receive first, then read the clock at most once, then send"),
         ONE_STEP_AFTER_THE_OTHER("a host must finish a step before it begins the next"),
         SENT_BEFORE_RECEIVED("a packet must be sent before it is received"),
-        OWN_PACKETS("a host must be the source of the packets it sends and the destination of" + " those it receives");
+        OWN_PACKETS(
+                "a host must be the source of the packets it sends and the destination of"
+                        + " those it receives");
 
         private final String words;
 

@@ -59,10 +59,14 @@ public final class Interleaving {
             case Step.Taken taken -> Reducibility.of(taken.action().getClass()).refusal();
             case Step.Shared(var action) -> Reducibility.of(action.getClass()).refusal();
             case Step.Drop _ when network.ordered() ->
-                    Optional.of("packet loss on an ordered network cannot be expressed as a" + " host's send or receive");
+                    Optional.of(
+                            "packet loss on an ordered network cannot be expressed as a"
+                                    + " host's send or receive");
             case Step.Drop _ -> Optional.empty();
             case Step.Environmental other ->
-                    Optional.of("a fault or clock tick cannot be expressed as a send or receive: " + other.words());
+                    Optional.of(
+                            "a fault or clock tick cannot be expressed as a send or receive: "
+                                    + other.words());
         };
     }
 

@@ -18,8 +18,11 @@ public enum Reducibility {
             "reads its entire inbox",
             "reading an entire inbox cannot be expressed as individual receives"),
     ACTS_WITH_ANOTHER_HOST(
-            "updates two hosts at once", "a joint step of two hosts cannot be expressed as sends and receives"),
-    READS_SHARED_VARIABLES("reads and writes shared variables", "access to shared variables cannot be expressed as sends and receives");
+            "updates two hosts at once",
+            "a joint step of two hosts cannot be expressed as sends and receives"),
+    READS_SHARED_VARIABLES(
+            "reads and writes shared variables",
+            "access to shared variables cannot be expressed as sends and receives");
 
     private final String words;
     private final String why;

@@ -61,7 +61,9 @@ public final class Reduction {
                     throw new IllegalArgumentException(
                             "the log is not reducible at events %s and %s: %s"
                                     .formatted(
-                                            breach.place() + 1, breach.otherPlace() + 1, breach.rule().words()));
+                                            breach.place() + 1,
+                                            breach.otherPlace() + 1,
+                                            breach.rule().words()));
                 });
         var reduction = new Reduction(log);
         reduction.moveReceives();

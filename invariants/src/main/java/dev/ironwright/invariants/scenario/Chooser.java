@@ -60,7 +60,8 @@ final class Chooser {
         return fitting.isEmpty()
                 ? new Choice.None(whyNot(state, move), alike(move, all))
                 : new Choice.None(
-                        "the line matches %d steps, so it needs more detail".formatted(fitting.size()),
+                        "the line matches %d steps, so it needs more detail"
+                                .formatted(fitting.size()),
                         written(fitting, all));
     }
 
@@ -89,7 +90,8 @@ final class Chooser {
                             : "no matching packet can be lost in this state";
             case Move.Doubled _ ->
                     left.filter(it -> it.duplicates() == 0).isPresent()
-                            ? "the packet cannot be duplicated, because the duplicates" + " budget is exhausted"
+                            ? "the packet cannot be duplicated, because the duplicates"
+                                    + " budget is exhausted"
                             : "no matching packet can be duplicated in this state";
             case Move.Happens _, Move.Act _ ->
                     "the event is not enabled in this state: "
@@ -113,7 +115,8 @@ final class Chooser {
                     instance.setup().network().loses() || mayBeLost()
                             ? hostOf(packet)
                             : Optional.of(
-                                    ("the %s network does not lose packets; select a" + " lossy network")
+                                    ("the %s network does not lose packets; select a"
+                                                            + " lossy network")
                                                     .formatted(instance.setup().network().label())
                                             + " with a `network:` line");
             case Move.Act act ->
@@ -138,8 +141,7 @@ final class Chooser {
     private Optional<String> unknownHost(String name) {
         return instance.hosts().stream().anyMatch(host -> host.toString().equals(name))
                 ? Optional.empty()
-                : Optional.of(
-                        "unknown host %s; use one of %s".formatted(name, instance.hosts()));
+                : Optional.of("unknown host %s; use one of %s".formatted(name, instance.hosts()));
     }
 
     private Optional<String> unknownAction(Move.Act act) {
@@ -158,8 +160,7 @@ final class Chooser {
                 .filter(name ->
                         type.get().parameters().stream().noneMatch(p -> p.name().equals(name)))
                 .findFirst()
-                .map(name ->
-                        "action %s has no parameter named %s".formatted(act.action(), name));
+                .map(name -> "action %s has no parameter named %s".formatted(act.action(), name));
     }
 
     private String whyNot(GlobalState state, Move move) {

@@ -110,7 +110,7 @@ final class Cursor {
             } else if (text.charAt(at) == '.') {
                 path.append(word("a field"));
             } else {
-                throw wrong("expected ] to close the index, but found" + found());
+                throw wrong("expected ] to close the index, but found " + found());
             }
         }
         return path.toString();
@@ -125,7 +125,8 @@ final class Cursor {
     /// Nothing more stands on the line.
     void expectEnd(String usual) {
         if (!atEnd()) {
-            throw wrong("unexpected text `%s` at the end of the line; %s".formatted(found(), usual));
+            throw wrong(
+                    "unexpected text `%s` at the end of the line; %s".formatted(found(), usual));
         }
     }
 

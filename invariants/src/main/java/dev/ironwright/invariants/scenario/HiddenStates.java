@@ -9,7 +9,8 @@ import java.util.Optional;
 /// `ask:` question.
 final class HiddenStates {
 
-    private static final String HIDDEN = "details are hidden until the preceding question is answered correctly";
+    private static final String HIDDEN =
+            "details are hidden until the preceding question is answered correctly";
 
     private HiddenStates() {}
 

@@ -40,7 +40,9 @@ final class LineReader {
             if (assertion() instanceof Assertion.OfState seen) {
                 return new Line.Start(number, seen);
             }
-            throw cursor.wrong("start: requires a condition on the state; write, for example, `start:" + " host0.holds == true`");
+            throw cursor.wrong(
+                    "start: requires a condition on the state; write, for example, `start:"
+                            + " host0.holds == true`");
         }
         if (cursor.take("check:")) {
             return new Line.Check(number, assertion());
@@ -58,7 +60,8 @@ final class LineReader {
         var answer =
                 cursor.take("==") ? Optional.of(values.wanted()) : Optional.<ValuePattern>empty();
         cursor.expectEnd(
-                "write a question as `ask: replica0.log`, or with its answer as `ask:" + " replica0.log == [1, 2]`");
+                "write a question as `ask: replica0.log`, or with its answer as `ask:"
+                        + " replica0.log == [1, 2]`");
         return new Line.Ask(number, place, answer);
     }
 
@@ -105,7 +108,8 @@ final class LineReader {
         try {
             return Integer.valueOf(word);
         } catch (NumberFormatException _) {
-            throw cursor.wrong("expected %s (a non-negative integer), but found %s".formatted(what, word));
+            throw cursor.wrong(
+                    "expected %s (a non-negative integer), but found %s".formatted(what, word));
         }
     }
 
@@ -127,7 +131,8 @@ final class LineReader {
         if (cursor.nextIsNumber()) {
             int packets = number("a number of packets");
             if (!cursor.takeWord("in all")) {
-                throw cursor.wrong("incomplete sends clause; write `sends 2 in all` or `sends host Message`");
+                throw cursor.wrong(
+                        "incomplete sends clause; write `sends 2 in all` or `sends host Message`");
             }
             return new Move.Effect.SendsInAll(packets);
         }
@@ -154,7 +159,8 @@ final class LineReader {
                         : Optional.<String>empty();
         var pattern = new PacketPattern(source, destination, message());
         if (pattern.toString().isEmpty()) {
-            throw cursor.wrong("expected a packet; write `source -> destination Message[field=value]`");
+            throw cursor.wrong(
+                    "expected a packet; write `source -> destination Message[field=value]`");
         }
         return pattern;
     }
@@ -168,7 +174,8 @@ final class LineReader {
                     move, Optional.of(reason).filter(why -> !why.isEmpty()));
         }
         var assertion = plain();
-        cursor.expectEnd("write one assertion per check: line, or join state conditions with `and`");
+        cursor.expectEnd(
+                "write one assertion per check: line, or join state conditions with `and`");
         return assertion;
     }
 

@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.scenario;
 
-import java.util.Objects;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.Condition.Comparison;
 
@@ -9,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -188,7 +188,15 @@ final class Lookup {
             method.setAccessible(true);
             return method.invoke(row);
         } catch (ReflectiveOperationException e) {
-            var cause = Objects.requireNonNullElse(e.getCause(), e); throw new IllegalArgumentException("method %s() threw %s in the state %s: %s".formatted(method.getName(), cause.getClass().getSimpleName(), ValuePattern.of(row), cause.getMessage()), e);
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IllegalArgumentException(
+                    "method %s() threw %s in the state %s: %s"
+                            .formatted(
+                                    method.getName(),
+                                    cause.getClass().getSimpleName(),
+                                    ValuePattern.of(row),
+                                    cause.getMessage()),
+                    e);
         }
     }
 

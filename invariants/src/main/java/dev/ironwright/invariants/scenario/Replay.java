@@ -134,7 +134,8 @@ public final class Replay {
                             .findFirst()
                             .orElseGet(() -> new Line.Blank(1, "the start"));
             return starts.isEmpty()
-                    ? new Replayed.Stop(0, line, "no initial state matches the `start:` conditions", List.of())
+                    ? new Replayed.Stop(
+                            0, line, "no initial state matches the `start:` conditions", List.of())
                     : new Replayed.Stop(
                             0,
                             line,

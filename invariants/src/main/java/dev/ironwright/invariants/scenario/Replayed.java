@@ -101,14 +101,16 @@ public record Replayed(
                         problems.add(
                                 at(each.line().number())
                                         + each.line()
-                                        + " cannot be answered: the path does not exist" + " in the state");
+                                        + " cannot be answered: the path does not exist"
+                                        + " in the state");
                 case RIGHT, OPEN -> {}
             }
         }
         for (var each : broken) {
             problems.add(
                     at(each.line())
-                            + ("claim %s is violated by %s; if this is expected, add" + " `check: violates %s`")
+                            + ("claim %s is violated by %s; if this is expected, add"
+                                            + " `check: violates %s`")
                                     .formatted(each.claim(), each.tuple(), each.claim()));
         }
         stop.ifPresent(it -> problems.add(at(it.line().number()) + words(it)));

@@ -36,7 +36,8 @@ final class ScenarioReader {
         if (at == lines.size()) {
             throw wrong(
                     Math.max(1, at),
-                    "the scenario does not name a model; add a line such as `model:" + " paxos` below the description");
+                    "the scenario does not name a model; add a line such as `model:"
+                            + " paxos` below the description");
         }
         var title = story.stream().filter(line -> !line.isBlank()).findFirst();
         if (title.isEmpty()) {
@@ -131,7 +132,9 @@ final class ScenarioReader {
             }
         }
         if (text.toString().startsWith("set:") || text.toString().startsWith("network:")) {
-            throw wrong(number, "set: and network: are not allowed here; move the line directly below model:");
+            throw wrong(
+                    number,
+                    "set: and network: are not allowed here; move the line directly below model:");
         }
         body.add(LineReader.read(file, number, text.toString()));
     }

@@ -54,7 +54,8 @@ final class WantedReader {
 
     private void comma(String end) {
         if (!cursor.nextIs(end) && !cursor.take(",")) {
-            throw cursor.unexpected("a comma or " + end + " (quote strings that contain punctuation)");
+            throw cursor.unexpected(
+                    "a comma or " + end + " (quote strings that contain punctuation)");
         }
     }
 
@@ -80,7 +81,9 @@ final class WantedReader {
             comma("}");
         }
         if (!entries.isEmpty() && !elements.isEmpty()) {
-            throw cursor.wrong("set elements and map entries cannot be mixed; write a set {a, b} or a" + " map {a: 1, b: 2}");
+            throw cursor.wrong(
+                    "set elements and map entries cannot be mixed; write a set {a, b} or a"
+                            + " map {a: 1, b: 2}");
         }
         return entries.isEmpty()
                 ? new ValuePattern.Group(elements)

@@ -68,16 +68,19 @@ final class Watch {
         var reasons = chooser.reasons(state, move);
         return reason.isEmpty() || reasons.contains(reason.get())
                 ? Optional.empty()
-                : Optional.of("the step is disabled for a different reason: " + String.join("; ", reasons));
+                : Optional.of(
+                        "the step is disabled for a different reason: "
+                                + String.join("; ", reasons));
     }
 
     private Optional<String> missed(GlobalState state, String goal) {
         if (!claims.goals().contains(goal)) {
-            return Optional.of(
-                    "unknown goal %s; use one of %s".formatted(goal, claims.goals()));
+            return Optional.of("unknown goal %s; use one of %s".formatted(goal, claims.goals()));
         }
         var met = claims.goalsMet(state);
-        return met.contains(goal) ? Optional.empty() : Optional.of("the goals satisfied in this state are " + met);
+        return met.contains(goal)
+                ? Optional.empty()
+                : Optional.of("the goals satisfied in this state are " + met);
     }
 
     /// From here on this claim may be false.

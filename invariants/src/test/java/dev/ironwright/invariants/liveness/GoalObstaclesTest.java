@@ -180,7 +180,7 @@ class GoalObstaclesTest {
     @Test
     void aConstraintThatKeepsTheGoalOutIsNamed() {
         assertEquals(
-                Set.of("Grant: is enabled, but leads out of what a constraint allows"),
+                Set.of("Grant: is enabled, but a constraint prunes the next state"),
                 next(obstacle(Fault.CLERK_MAY_NOT)));
     }
 

@@ -127,8 +127,8 @@ class KnownMistakesTest {
         assertEquals(List.of(duty), lasso(found).duties());
         assertEquals(
                 List.of(
-                        "strong fairness of Spin says nothing: what it is about never changes"
-                                + " anything"),
+                        "strong fairness of Spin has no effect: the step that it covers never"
+                                + " changes the state"),
                 found.idle());
     }
 
@@ -160,7 +160,7 @@ class KnownMistakesTest {
         var ends = found.claims().getFirst();
         assertEquals(List.of(), ends.notes());
         var leaves = found.claims().getLast();
-        assertTrue(leaves.notes().toString().contains("begins nowhere"), leaves.notes()::toString);
+        assertTrue(leaves.notes().toString().contains("holds trivially"), leaves.notes()::toString);
         assertEquals(List.of("weak fairness of Go"), leaves.unneeded());
         assertEquals(List.of(), ends.unneeded());
     }

@@ -103,9 +103,9 @@ class QuestionsTest {
             delimiter = '|',
             textBlock =
                     """
-                    ask: porter0.weight > 1      | a question is written `ask: replica0.log`
+                    ask: porter0.weight > 1      | write a question as `ask: replica0.log`
                     ask:                         | expected a host and its field
-                    ask: porter0.weight == ???   | expected a value: found=???
+                    ask: porter0.weight == ???   | expected a value, but found ???
                     """)
     void whatIsNoQuestionIsRefused(String line, String why) {
         var thrown =

@@ -37,13 +37,13 @@ class ReplayTest {
             delimiter = '|',
             textBlock =
                     """
-                    sender0: Hand                            | this could be any of 2 steps: say more
-                    sender9: Hand(weight=1)                  | no such host: host=sender9
-                    sender0: Give                            | no such action: action=Give
-                    sender0: Hand(size=1)                    | an action has no such parameter
-                    sender0: Hand(weight=3)                  | there is no such step here
-                    porter0: Take <- sender0                 | it is not enabled: there is no Parcel to receive
-                    lose: sender0 -> porter0 Parcel          | it is not enabled: no such packet can be lost here
+                    sender0: Hand                            | the line matches 2 steps, so it needs more detail
+                    sender9: Hand(weight=1)                  | unknown host sender9
+                    sender0: Give                            | unknown action Give
+                    sender0: Hand(size=1)                    | action Hand has no parameter named size
+                    sender0: Hand(weight=3)                  | no enabled step matches the line
+                    porter0: Take <- sender0                 | the step is not enabled: there is no Parcel to receive
+                    lose: sender0 -> porter0 Parcel          | the step is not enabled: no matching packet can be lost in this state
                     """)
     void aStepThatIsNotPossibleSaysWhy(String line, String why) {
         var stop = Parcels.replayed(line).stop().orElseThrow();
@@ -80,7 +80,7 @@ class ReplayTest {
                                 "sender0: Hand(weight=1)")
                         .stop()
                         .orElseThrow();
-        assertEquals("it is not enabled: has no parcel left", stop.why());
+        assertEquals("the step is not enabled: has no parcel left", stop.why());
         assertEquals(2, stop.position());
     }
 
@@ -91,21 +91,21 @@ class ReplayTest {
                     """
                     sender0.sent == 2                     | sender0.sent is 1
                     sender0.sent > 1                      | sender0.sent is 1
-                    sender0.count == 1                    | there is no count in Sender: available=[sent, eager]
+                    sender0.count == 1                    | there is no count in Sender; use one of [sent, eager]
                     sender7.sent == 1                     | there is no sender7 in the state
                     porter0.taken[0].weight == 1          | there is no [0] in []
                     porter0.known has sender0             | porter0.known is {}
                     network has Returned                  | no such packet is in the network
-                    network has no sender0 -> porter0     | sender0 -> porter0 Parcel[label=(weight=1, remark=none)] is there
-                    enabled porter0: Take <- sender1      | it is not enabled: no such packet is in the network
-                    not enabled sender0: Hand(weight=1)   | it is enabled
-                    not enabled porter0: Take <- sender1 because full | it is not enabled because no such packet is in the network
-                    reaches Full                          | the goals met here are []
-                    reaches Empty                         | there is no such goal: goal=Empty
-                    violates NotTooHeavy                  | it holds
-                    violates Nothing                      | there is no such claim: claim=Nothing
+                    network has no sender0 -> porter0     | sender0 -> porter0 Parcel[label=(weight=1, remark=none)] is in the network
+                    enabled porter0: Take <- sender1      | the step is not enabled: no such packet is in the network
+                    not enabled sender0: Hand(weight=1)   | the step is enabled
+                    not enabled porter0: Take <- sender1 because full | the step is disabled for a different reason: no such packet is in the network
+                    reaches Full                          | the goals satisfied in this state are []
+                    reaches Empty                         | unknown goal Empty
+                    violates NotTooHeavy                  | the claim holds
+                    violates Nothing                      | unknown claim Nothing
                     stuck                                 | 6 steps are enabled
-                    final                                 | the protocol does not call this state final
+                    final                                 | the state is not final
                     """)
     void aFailedAssertionSaysWhatWasFound(String check, String found) {
         var replayed = Parcels.replayed("sender0: Hand(weight=1)", "check: " + check);
@@ -151,7 +151,8 @@ class ReplayTest {
         assertEquals(
                 List.of("NotTooHeavy"),
                 silent.broken().stream().map(Replayed.Broken::claim).toList());
-        assertTrue(silent.problems().getFirst().startsWith("parcels.scenario:9: the claim"));
+        assertTrue(
+                silent.problems().getFirst().startsWith("parcels.scenario:9: claim NotTooHeavy"));
 
         var lines = new java.util.ArrayList<>(List.of(HEAVY));
         lines.add("check: violates NotTooHeavy");
@@ -185,7 +186,7 @@ class ReplayTest {
 
         var silent = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
         var stop = new Replay(silent.instance(model, Map.of())).follow(silent).stop().orElseThrow();
-        assertEquals("2 of 2 initial states are so: say which with lines `start:`", stop.why());
+        assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.why());
         assertEquals(
                 List.of("start: sender0.eager == true", "start: sender0.eager == false"),
                 stop.instead());

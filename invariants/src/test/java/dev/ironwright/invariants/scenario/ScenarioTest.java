@@ -114,16 +114,16 @@ class ScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    host0 Act                   | a line is a step, note:, check:, ask:, start:, lose: or another of the environment
-                    host0:                      | expected an action: found=the end of the line
-                    host0: Act <- host1 M[x]    | expected =: found=]
-                    host0: Act(r=[2, inf))      | expected , or ], or quotes around a text
-                    host0: Act and more         | the line goes on: unexpected=and more
-                    check: host0.x              | a condition compares: path=host0.x
-                    check: host0.x == {a: 1, b} | braces hold a set {a, b} or a map {a: 1, b: 2}
-                    host0: Act => sends 2       | write `sends 2 in all`
-                    lose: host0 -> host1 M at x | a place is a number from 0: found=x
-                    set: a=1                    | set: and network: stand directly below model:
+                    host0 Act                   | expected a step, note:, check:, ask:, start: or a fault such as lose:
+                    host0:                      | expected an action, but found the end of the line
+                    host0: Act <- host1 M[x]    | expected =, but found ]
+                    host0: Act(r=[2, inf))      | expected a comma or ] (quote strings
+                    host0: Act and more         | unexpected text `and more`
+                    check: host0.x              | expected a comparison after host0.x
+                    check: host0.x == {a: 1, b} | set elements and map entries cannot be mixed; write a set {a, b} or a map {a: 1, b: 2}
+                    host0: Act => sends 2       | incomplete sends clause; write `sends 2 in all`
+                    lose: host0 -> host1 M at x | expected a queue position (a non-negative integer), but found x
+                    set: a=1                    | set: and network: are not allowed here; move the line directly below model:
                     """)
     void aWrongLineSaysWhatIsWrongAndWhere(String line, String rule) {
         var text = "T\n\nmodel: m\n\n# x\n" + line + "\n";
@@ -139,11 +139,11 @@ class ScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    Only a title                       | a scenario names its model
-                    'model: m'                         | a scenario begins with its title
-                    'T\nmodel: m\nset: a'              | a setting has a name and a value
-                    'T\nmodel: m\nnetwork: none'       | no such network: network=none
-                    'T\nmodel:'                        | nothing stands after model:
+                    Only a title                       | the scenario does not name a model
+                    'model: m'                         | the scenario has no title
+                    'T\nmodel: m\nset: a'              | the setting has no value
+                    'T\nmodel: m\nnetwork: none'       | unknown network none
+                    'T\nmodel:'                        | expected a value after model:
                     """)
     void aWrongHeadSaysWhatIsWrong(String text, String rule) {
         var thrown =

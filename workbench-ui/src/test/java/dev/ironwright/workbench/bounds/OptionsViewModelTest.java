@@ -70,7 +70,7 @@ class OptionsViewModelTest {
         searching.symmetryProperty().set(Plan.Symmetry.AUTO);
         assertEquals(Plan.Symmetry.OFF, options.plan().symmetry());
         searching.orderProperty().set(Order.DEPTH_FIRST);
-        assertEquals("exact: goes breadth-first only", options.problem().get());
+        assertEquals("exact: requires breadth-first search", options.problem().get());
         searching.orderProperty().set(Order.BREADTH_FIRST);
         assertEquals("./ironwright check lock --por off --memory 4g --exact", command());
         options.reset();

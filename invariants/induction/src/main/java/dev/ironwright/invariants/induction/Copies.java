@@ -29,10 +29,12 @@ public record Copies(String message, Most most) {
     public String words() {
         return switch (most) {
             case Most.One _ ->
-                    ("at most one copy of a %s packet is in the network: every step" + " preserves this")
+                    ("at most one copy of a %s packet is in the network: every step"
+                                    + " preserves this")
                             .formatted(message);
             case Most.OneWhereExplored(long states) ->
-                    ("at most one copy of a %s packet is in the network: assumed," + " because it holds in all %,d reachable states")
+                    ("at most one copy of a %s packet is in the network: assumed,"
+                                    + " because it holds in all %,d reachable states")
                             .formatted(message, states);
             case Most.Any(var why) ->
                     "several copies of a %s packet may be in the network: %s"

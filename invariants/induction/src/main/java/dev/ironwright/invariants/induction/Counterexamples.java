@@ -52,7 +52,8 @@ final class Counterexamples {
 
     /// The counterexample as it was found, without a label.
     Counterexample plain(QueryResult result) {
-        return counterexample(result, List.of(), new Reach.Unknown("reachability has not been checked yet"), "");
+        return counterexample(
+                result, List.of(), new Reach.Unknown("reachability has not been checked yet"), "");
     }
 
     /// The counterexamples, in this order. A record that excludes one is tried on the reachable states.
@@ -191,7 +192,8 @@ final class Counterexamples {
             for (var violation : wrong) {
                 if (assumed.contains(violation.property())) {
                     throw new IllegalStateException(
-                            ("the solver returned a state that violates the assumed" + " invariant %s: %s")
+                            ("the solver returned a state that violates the assumed"
+                                            + " invariant %s: %s")
                                     .formatted(violation.property(), before));
                 }
             }
@@ -217,7 +219,8 @@ final class Counterexamples {
                         .findFirst();
         if (step.isEmpty()) {
             throw new IllegalStateException(
-                    ("the solver's counterexample to %s cannot be reproduced from" + " state %s with step %s")
+                    ("the solver's counterexample to %s cannot be reproduced from"
+                                    + " state %s with step %s")
                             .formatted(result.ask().claim(), before, move.get().step()));
         }
         return step;

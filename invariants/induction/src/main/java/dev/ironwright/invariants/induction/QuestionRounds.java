@@ -159,7 +159,8 @@ final class QuestionRounds {
             close(
                     result.ask(),
                     new InductionAnswer.Unknown(
-                            ("the counterexample found is excluded by %s, which" + " induction does not support")
+                            ("the counterexample found is excluded by %s, which"
+                                            + " induction does not support")
                                     .formatted(String.join(", ", excluding))));
         }
     }

@@ -46,7 +46,8 @@ record RelevantModel(Instance whole) {
     private static void check(ClaimType claim) {
         if (!claim.is(Invariant.class) && !claim.is(Witnessed.class)) {
             throw new InductionException(
-                    ("induction supports only state invariants, and %s is not one." + " Name a claim that implements Invariant or Witnessed.")
+                    ("induction supports only state invariants, and %s is not one."
+                                    + " Name a claim that implements Invariant or Witnessed.")
                             .formatted(claim.name()));
         }
     }

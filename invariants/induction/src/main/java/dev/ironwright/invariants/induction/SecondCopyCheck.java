@@ -67,7 +67,10 @@ final class SecondCopyCheck {
                             });
             if (search.found().isPresent()) {
                 if (whole) {
-                    known.put(kind, new Copies.Most.Any(action + " may resend the packet while it is in flight"));
+                    known.put(
+                            kind,
+                            new Copies.Most.Any(
+                                    action + " may resend the packet while it is in flight"));
                 }
                 return;
             }
@@ -83,7 +86,8 @@ final class SecondCopyCheck {
         known.put(
                 kind,
                 switch (secondCopy) {
-                    case Reach.Reachable _ -> new Copies.Most.Any("a reachable state has two copies");
+                    case Reach.Reachable _ ->
+                            new Copies.Most.Any("a reachable state has two copies");
                     case Reach.Unreachable(long states) -> new Copies.Most.OneWhereExplored(states);
                     case Reach.Unknown(var why) ->
                             new Copies.Most.Any("not all reachable states were explored: " + why);

@@ -98,7 +98,8 @@ class InductionAnswersTest {
         assertEquals("unknown", report.verdict());
         assertTrue(
                 report.answers()
-                        .allMatch(new InductionAnswer.Unknown("it was interrupted")::equals));
+                        .allMatch(
+                                new InductionAnswer.Unknown("the check was interrupted")::equals));
     }
 
     @Test
@@ -124,7 +125,8 @@ class InductionAnswersTest {
                 assertThrows(
                         InductionException.class,
                         () -> decide(Unlimited.class, Limits.DEFAULT, PLAN, "Positive"));
-        assertTrue(String.valueOf(refused.getMessage()).contains("component=Counter.count"));
+        assertTrue(
+                String.valueOf(refused.getMessage()).contains("finite domain for Counter.count"));
     }
 
     @Test
@@ -150,7 +152,11 @@ class InductionAnswersTest {
                                         new Control(),
                                         Induction.Listener.SILENT));
         var message = String.valueOf(refused.getMessage());
-        assertTrue(message.contains("claim=OneIsPassed packets=17 limit=16"), message);
+        assertTrue(
+                message.contains(
+                        "claim OneIsPassed reads a set of 17 possible packets, but induction can"
+                                + " enumerate the subsets of at most 16"),
+                message);
     }
 
     @Test

@@ -68,6 +68,7 @@ public final class AdviceWords {
         }
         return Double.isInfinite(count.states())
                 ? "%s in %s, total unknown".formatted(found, time)
-                : "%s in %s, of an estimated %s".formatted(found, time, Words.brief(count.states()));
+                : "%s in %s, of an estimated %s"
+                        .formatted(found, time, Words.brief(count.states()));
     }
 }

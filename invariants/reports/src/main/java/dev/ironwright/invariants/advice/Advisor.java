@@ -31,7 +31,8 @@ final class Advisor {
     private static final int MOST = 6;
 
     private static final String LATE =
-            "The time limit was reached before all reductions were tried. Increase" + " --max-time to try more.";
+            "The time limit was reached before all reductions were tried. Increase"
+                    + " --max-time to try more.";
 
     /// So many states tell whether a reduction is possible at all.
     private static final long FEW = 10_000;
@@ -238,7 +239,10 @@ final class Advisor {
                         packets ? Kind.REMOVE_MESSAGE : Kind.REMOVE_FIELD,
                         "Remove %s, which no step and no claim reads".formatted(part.part()),
                         new Gain(part.factor(), estimate.complete()),
-                        Optional.of(packets ? "the actions without sending this message" : "the record without this field"),
+                        Optional.of(
+                                packets
+                                        ? "the actions without sending this message"
+                                        : "the record without this field"),
                         Optional.empty());
             }
         }

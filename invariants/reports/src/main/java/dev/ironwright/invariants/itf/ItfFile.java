@@ -111,7 +111,8 @@ public record ItfFile(
             return Integer.valueOf(text);
         }
         throw new ItfException(
-                "the trace's loop index %s is invalid; expected a state index below %d".formatted(text, states));
+                "the trace's loop index %s is invalid; expected a state index below %d"
+                        .formatted(text, states));
     }
 
     private static JsonObject parse(String text) {
@@ -120,14 +121,15 @@ public record ItfFile(
                 return object;
             }
         } catch (JsonParseException e) {
-            throw new ItfException("the trace is not valid JSON: " + Throwables.getRootCause(e).getMessage(), e);
+            throw new ItfException(
+                    "the trace is not valid JSON: " + Throwables.getRootCause(e).getMessage(), e);
         }
         throw new ItfException("expected a JSON object at the top level of the trace");
     }
 
     private static TraceTree story(JsonArray states) {
         if (states.isEmpty()) {
-            throw new ItfException("the trace has no states; expected at least one");
+            throw new ItfException("the trace has no states; expected at least one state");
         }
         var later = new ArrayList<TraceTree.Moment>();
         for (var json : states.asList().subList(1, states.size())) {
@@ -162,7 +164,8 @@ public record ItfFile(
         for (var each : ItfValues.array(required(object(json), "#map"))) {
             var entry = ItfValues.array(each);
             if (entry.size() != 2) {
-                throw new ItfException("expected a [name, state] pair for a host, but found" + entry);
+                throw new ItfException(
+                        "expected a [name, state] pair for a host, but found " + entry);
             }
             hosts.put(ItfValues.text(entry.get(0)), ItfValues.tree(entry.get(1)));
         }
@@ -236,7 +239,8 @@ public record ItfFile(
         var found = json.get(name);
         if (found == null) {
             throw new ItfException(
-                    "not an Ironwright trace: expected the key \"%s\", but found only %s".formatted(name, json.keySet()));
+                    "not an Ironwright trace: expected the key \"%s\", but found only %s"
+                            .formatted(name, json.keySet()));
         }
         return found;
     }
@@ -245,6 +249,6 @@ public record ItfFile(
         if (json instanceof JsonObject object) {
             return object;
         }
-        throw new ItfException("expected a JSON object in the trace, but found" + json);
+        throw new ItfException("expected a JSON object in the trace, but found " + json);
     }
 }

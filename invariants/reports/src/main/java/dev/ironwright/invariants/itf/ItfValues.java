@@ -71,8 +71,9 @@ public final class ItfValues {
             case JsonPrimitive primitive -> primitive(primitive);
             case JsonArray array -> new Tree.Sequence(trees(array));
             case JsonObject object -> object(object);
-            case JsonNull _ -> throw new ItfException("expected a value in the trace, but found null");
-            default -> throw new ItfException("expected a value in the trace, but found" + json);
+            case JsonNull _ ->
+                    throw new ItfException("expected a value in the trace, but found null");
+            default -> throw new ItfException("expected a value in the trace, but found " + json);
         };
     }
 
@@ -120,7 +121,7 @@ public final class ItfValues {
         for (var each : array) {
             var pair = array(each);
             if (pair.size() != 2) {
-                throw new ItfException("expected a [key, value] pair in a #map, but found" + pair);
+                throw new ItfException("expected a [key, value] pair in a #map, but found " + pair);
             }
             entries.add(new Tree.Entry(tree(pair.get(0)), tree(pair.get(1))));
         }
@@ -131,7 +132,7 @@ public final class ItfValues {
         try {
             return new Tree.Whole(new BigInteger(text));
         } catch (NumberFormatException _) {
-            throw new ItfException("expected an integer in the trace, but found" + text);
+            throw new ItfException("expected an integer in the trace, but found " + text);
         }
     }
 
@@ -143,13 +144,13 @@ public final class ItfValues {
         if (json instanceof JsonPrimitive primitive) {
             return primitive.getAsString();
         }
-        throw new ItfException("expected a string in the trace, but found" + json);
+        throw new ItfException("expected a string in the trace, but found " + json);
     }
 
     static JsonArray array(JsonElement json) {
         if (json instanceof JsonArray array) {
             return array;
         }
-        throw new ItfException("expected an array in the trace, but found" + json);
+        throw new ItfException("expected an array in the trace, but found " + json);
     }
 }

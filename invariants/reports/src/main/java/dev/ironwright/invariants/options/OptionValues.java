@@ -45,7 +45,10 @@ public final class OptionValues {
         var match = TIME.matcher(text);
         if (!match.matches() || Long.parseLong(match.group(1)) == 0) {
             throw OptionException.noSuchValue(
-                    option, text, "a duration such as 500ms, 60s, 5m or 1h", "such as 60s, 5m or 1h");
+                    option,
+                    text,
+                    "a duration such as 500ms, 60s, 5m or 1h",
+                    "such as 60s, 5m or 1h");
         }
         var number = Long.parseLong(match.group(1));
         var time =

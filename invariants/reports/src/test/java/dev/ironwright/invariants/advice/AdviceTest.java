@@ -139,7 +139,7 @@ class AdviceTest {
                 report.obstacles()
                         .getFirst()
                         .startsWith(
-                                "To declare the hosts of Voter interchangeable is not advised."
+                                "Declaring the hosts of Voter interchangeable is not recommended."
                                         + " Choose:"),
                 report.obstacles()::toString);
     }
@@ -151,7 +151,7 @@ class AdviceTest {
         var late = report(ballots(Map.of("voters", "6", "special", "LATE")), few);
         assertEquals(Optional.empty(), find(late, VOTERS));
         assertTrue(
-                late.obstacles().toString().contains("not advised. Count:"),
+                late.obstacles().toString().contains("not recommended. Count:"),
                 late.obstacles()::toString);
         var never = report(ballots(Map.of("voters", "6")), few);
         assertFalse(never.whole().complete());

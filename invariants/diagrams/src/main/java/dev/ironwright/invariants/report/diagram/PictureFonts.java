@@ -47,7 +47,8 @@ final class PictureFonts {
         var name = FOLDER + (bold ? "Roboto-Bold.ttf" : "Roboto-Regular.ttf");
         var file = PictureFonts.class.getResourceAsStream(name);
         if (file == null) {
-            throw new IllegalStateException("the bundled font " + name + " is missing; reinstall Ironwright");
+            throw new IllegalStateException(
+                    "the bundled font " + name + " is missing; reinstall Ironwright");
         }
         return file;
     }
@@ -56,7 +57,8 @@ final class PictureFonts {
         try (var file = file(bold)) {
             return Font.createFont(Font.TRUETYPE_FONT, file);
         } catch (FontFormatException e) {
-            throw new IllegalStateException("the bundled Roboto font is corrupt; reinstall Ironwright", e);
+            throw new IllegalStateException(
+                    "the bundled Roboto font is corrupt; reinstall Ironwright", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

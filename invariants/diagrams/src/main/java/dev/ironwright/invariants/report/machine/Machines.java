@@ -209,7 +209,8 @@ public final class Machines {
         }
         var role = host(subject).map(HostId::role).orElse(subject);
         return Optional.ofNullable(byRole.get(role))
-                .orElseThrow(() -> new IllegalArgumentException("unknown host or role: " + subject));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("unknown host or role: " + subject));
     }
 
     private Optional<HostId> host(String subject) {

@@ -76,7 +76,10 @@ public final class StatePictures {
         try {
             return task.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException _) {
-            var late = failed("Drawing timed out after %d s. Check the Picture records for infinite loops.".formatted(LONGEST.toSeconds()));
+            var late =
+                    failed(
+                            "Drawing timed out after %d s. Check the Picture records for infinite loops."
+                                    .formatted(LONGEST.toSeconds()));
             var all = new StatePicture(List.of(new Item(new Subject.Value("", 0), late)));
             return states.stream().map(_ -> all).toList();
         } catch (InterruptedException e) {
@@ -170,7 +173,9 @@ public final class StatePictures {
         try {
             Picture picture = Records.construct(type.record(), tuple.toArray());
             var shape = picture.shape();
-            return shape == null ? failed(type.name() + " returned null from shape(). Return a Shape.") : shape;
+            return shape == null
+                    ? failed(type.name() + " returned null from shape(). Return a Shape.")
+                    : shape;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             return failed(
                     "%s threw %s: %s"
@@ -209,7 +214,8 @@ public final class StatePictures {
             case Component.Values(var parameter) ->
                     (List) instance.domains().of(type.record(), parameter);
             case Component.Changes _, Component.Abstraction _ ->
-                    throw new IllegalStateException("a picture cannot have a Change or abstract-state component");
+                    throw new IllegalStateException(
+                            "a picture cannot have a Change or abstract-state component");
         };
     }
 

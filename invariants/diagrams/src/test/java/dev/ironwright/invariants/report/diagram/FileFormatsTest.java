@@ -159,10 +159,10 @@ class FileFormatsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "a.html, Page for a browser",
-        "A.HTM, Page for a browser",
-        "é b.svg, Drawing",
-        "x.png, Picture",
+        "a.html, HTML page",
+        "A.HTM, HTML page",
+        "é b.svg, SVG image",
+        "x.png, PNG image",
         "x.pdf, PDF",
         "x.mmd, Mermaid",
         "x.puml, PlantUML"

@@ -116,7 +116,10 @@ public final class HangGuard {
                         new Mistake(
                                 Mistake.Kind.STEP_HANGS,
                                 now.site.get(),
-                                "model code did not return within %d s in a type-correct state".formatted(longest.toSeconds()),
-                                "Look for a loop that does not terminate in an" + " unreachable state. Return skip(\"…\") in that" + " state, or exclude it from the field domains."));
+                                "model code did not return within %d s in a type-correct state"
+                                        .formatted(longest.toSeconds()),
+                                "Look for a loop that does not terminate in an"
+                                        + " unreachable state. Return skip(\"…\") in that"
+                                        + " state, or exclude it from the field domains."));
     }
 }

@@ -34,7 +34,10 @@ public record Counterexample(
 
     /// What to do when no record excludes it.
     public String advice() {
-        return "No invariant over only these hosts and packets was found that excludes the" + " counterexample and holds in the explored states. Add an invariant over all" + " packets (Packets), an existential one (Witnessed), or one stating that a" + " packet is not resent while in flight.";
+        return "No invariant over only these hosts and packets was found that excludes the"
+                + " counterexample and holds in the explored states. Add an invariant over all"
+                + " packets (Packets), an existential one (Witnessed), or one stating that a"
+                + " packet is not resent while in flight.";
     }
 
     /// The two states, or the one.

@@ -77,7 +77,8 @@ public final class Reachability {
             case Verdict.Failed(var mistake, var _) -> new Reach.Unknown(mistake.what());
             case Verdict.Violated _, Verdict.NotLive _, Verdict.BrokenLink _, Verdict.Deadlock _ ->
                     throw new IllegalStateException(
-                            "a search without claims returned the unexpected verdict" + verdict.label());
+                            "a search without claims returned the unexpected verdict "
+                                    + verdict.label());
         };
     }
 }

@@ -189,7 +189,8 @@ record TypeValues(Domains domains, int most) {
                 .map(n -> ((Number) n).intValue())
                 .orElseThrow(() ->
                         new InductionException(
-                                ("%s has the invalid annotation @AtMost(\"%s\")." + " Specify a number or the name of a numeric bound.")
+                                ("%s has the invalid annotation @AtMost(\"%s\"). Specify a number"
+                                                + " or the name of a numeric bound.")
                                         .formatted(site, text)));
     }
 
@@ -303,13 +304,17 @@ record TypeValues(Domains domains, int most) {
 
     private InductionException tooMany(Site site) {
         return new InductionException(
-                ("%s has too many values for induction (the limit is %d). Choose" + " smaller bounds, restrict it with @AtMost, @Range or @In(\"…\"), or" + " reject invalid combinations in the constructor.")
+                ("%s has too many values for induction (the limit is %d). Choose smaller bounds,"
+                     + " restrict it with @AtMost, @Range or @In(\"…\"), or reject invalid"
+                     + " combinations in the constructor.")
                         .formatted(site, most));
     }
 
     private static InductionException without(Site site, Class<?> type) {
         return new InductionException(
-                ("induction needs a finite domain for %s of type %s. Annotate it with" + " @In(\"name of a list in the bounds\"), with @Range(min = …, max =" + " …) for a number, or with @AtMost(\"bound\") for a list.")
+                ("induction needs a finite domain for %s of type %s. Annotate it with @In(\"name of"
+                     + " a list in the bounds\"), with @Range(min = …, max = …) for a number, or"
+                     + " with @AtMost(\"bound\") for a list.")
                         .formatted(site, type.getSimpleName()));
     }
 }

@@ -63,14 +63,16 @@ public final class ClaimHeader {
                     constant(space.instance().domains().of(type.record(), parameter));
             case Component.AllCopies _ ->
                     throw new InductionException(
-                            ("claim %s counts copies of packets, which induction does" + " not support. Use Packets<…>, or verify the claim with" + " check.")
+                            ("claim %s counts copies of packets, which induction does not support."
+                                            + " Use Packets<…>, or verify the claim with check.")
                                     .formatted(type.name()));
             case Component.AllPackets(var message) ->
                     crowd(List.of(PacketGroup.of(space, message)));
             case Component.Inboxes(var message) -> crowd(inboxes(message));
             case Component.Changes _ ->
                     throw new InductionException(
-                            ("claim %s compares the states before and after a step," + " which induction does not support. Omit the claim, and" + " verify it with check.")
+                            ("claim %s compares the states before and after a step, which induction"
+                                 + " does not support. Omit the claim, and verify it with check.")
                                     .formatted(type.name()));
         };
     }
@@ -94,7 +96,9 @@ public final class ClaimHeader {
     private List<PacketGroup> inboxes(Class<?> message) {
         if (space.instance().setup().network().consumes()) {
             throw new InductionException(
-                    ("claim %s reads an inbox, which induction does not support on the" + " %s network. Use a duplicating network, or quantify over" + " Packets<…> or individual Packet<…> components.")
+                    ("claim %s reads an inbox, which induction does not support on the"
+                                    + " %s network. Use a duplicating network, or quantify over"
+                                    + " Packets<…> or individual Packet<…> components.")
                             .formatted(type.name(), space.instance().setup().network().label()));
         }
         return space.instance().hosts().stream()
@@ -105,7 +109,8 @@ public final class ClaimHeader {
     private Part crowd(List<PacketGroup> choices) {
         if (type.witness().isPresent()) {
             throw new InductionException(
-                    ("claim %s has a witness and also reads a set of packets, which" + " induction does not support. Split it into two claims.")
+                    ("claim %s has a witness and also reads a set of packets, which"
+                                    + " induction does not support. Split it into two claims.")
                             .formatted(type.name()));
         }
         int place = crowds.size();
@@ -130,7 +135,8 @@ public final class ClaimHeader {
         var inner = new ClaimHeader(space, refinement);
         if (!inner.crowds.isEmpty()) {
             throw new InductionException(
-                    ("refinement %s reads a set of packets, which induction does not" + " support. Omit claim %s, which uses its abstract state.")
+                    ("refinement %s reads a set of packets, which induction does not"
+                                    + " support. Omit claim %s, which uses its abstract state.")
                             .formatted(refinement.name(), type.name()));
         }
         axes.addAll(inner.axes);

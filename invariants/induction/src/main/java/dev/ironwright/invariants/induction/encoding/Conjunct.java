@@ -34,7 +34,6 @@ public final class Conjunct {
     private final BitSet wrong = new BitSet();
     private final List<RequiredWitness> demands = new ArrayList<>();
     private final boolean demanding;
-    
 
     public Conjunct(StateSpace space, ClaimHeader header, Limits limits) {
         this.space = space;
@@ -50,7 +49,9 @@ public final class Conjunct {
         double tuples = axes.stream().mapToDouble(ClaimAxis::size).reduce(sets, (a, b) -> a * b);
         if (tuples > limits.tuples()) {
             throw new InductionException(
-                    ("claim %s has %.0f combinations of values, but induction supports" + " at most %d. Choose smaller bounds, or quantify over fewer" + " components.")
+                    ("claim %s has %.0f combinations of values, but induction supports"
+                                    + " at most %d. Choose smaller bounds, or quantify over fewer"
+                                    + " components.")
                             .formatted(name(), tuples, limits.tuples()));
         }
     }
@@ -59,7 +60,10 @@ public final class Conjunct {
         int packets = union(crowds).length();
         if (packets > Cube.MOST) {
             throw new InductionException(
-                    ("claim %s reads a set of %d possible packets, but induction can" + " enumerate the subsets of at most %d. Choose smaller bounds," + " reject impossible messages in their constructors, or use one" + " Packet<…> component for each member of a quorum.")
+                    ("claim %s reads a set of %d possible packets, but induction can enumerate the"
+                         + " subsets of at most %d. Choose smaller bounds, reject impossible"
+                         + " messages in their constructors, or use one Packet<…> component for"
+                         + " each member of a quorum.")
                             .formatted(name(), packets, Cube.MOST));
         }
         return Math.scalb(1.0, packets);
@@ -110,7 +114,7 @@ public final class Conjunct {
             var present = Cube.those(packets, set);
             var there = crowds.stream().map(group -> group.among(present)).toList();
             var claims = header.claims(parts, there);
-            
+
             if (!claims.stream().allMatch(Conjunct::isTrue)) {
                 sets.set(set);
             }
@@ -136,7 +140,7 @@ public final class Conjunct {
     /// The first record with these elements that is not true.
     private Optional<Claim> failing(int[] elements) {
         var claims = header.claims(parts(elements), List.of());
-        
+
         return claims.stream().filter(claim -> !isTrue(claim)).findFirst();
     }
 
@@ -150,7 +154,9 @@ public final class Conjunct {
                                 case Constraint c -> c.holds();
                                 default ->
                                         throw new IllegalStateException(
-                                                "expected an invariant or a constraint, but" + " found " + claim);
+                                                "expected an invariant or a constraint, but"
+                                                        + " found "
+                                                        + claim);
                             });
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
             return false;
@@ -198,7 +204,7 @@ public final class Conjunct {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private boolean accepts(Witnessed<?> claim, Object candidate) {
-        
+
         try {
             return ((Witnessed) claim).witness(List.of(candidate)).isPresent();
         } catch (RuntimeException | AssertionError _) {
@@ -222,8 +228,6 @@ public final class Conjunct {
     public List<RequiredWitness> demands() {
         return demands;
     }
-
-    
 
     /// The place of a tuple among all.
     int index(int[] elements) {

@@ -44,8 +44,6 @@ public final class FactsBuilder {
         packets.add(packet);
     }
 
-    
-
     public Facts build() {
         var slots = ImmutableIntArray.builder();
         var known = ImmutableIntArray.builder();

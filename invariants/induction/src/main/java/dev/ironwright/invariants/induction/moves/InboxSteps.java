@@ -53,7 +53,10 @@ record InboxSteps(StateSpace space, BoundAction action, int host) {
 
     private InductionException tooMany(PacketGroup group) {
         return new InductionException(
-                ("action %s reads the inbox of %s, which has %d possible packets, but" + " induction can enumerate the subsets of at most %d. Choose smaller" + " bounds, reject impossible messages in their constructors, or" + " receive packets one at a time.")
+                ("action %s reads the inbox of %s, which has %d possible packets, but induction can"
+                     + " enumerate the subsets of at most %d. Choose smaller bounds, reject"
+                     + " impossible messages in their constructors, or receive packets one at a"
+                     + " time.")
                         .formatted(
                                 action.type().name(),
                                 space.instance().hosts().get(host),

@@ -81,7 +81,10 @@ public record Move(
                 read,
                 loses,
                 sent,
-                to < 0 ? Optional.of("the new value of the ghost variables is outside their domain") : outside);
+                to < 0
+                        ? Optional.of(
+                                "the new value of the ghost variables is outside their domain")
+                        : outside);
     }
 
     private static ImmutableIntArray plus(ImmutableIntArray all, int last) {

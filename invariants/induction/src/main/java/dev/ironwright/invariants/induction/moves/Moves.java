@@ -51,12 +51,16 @@ public final class Moves {
         for (var action : space.instance().actions()) {
             if (action.type().other().isPresent()) {
                 throw new InductionException(
-                        "action " + action.type().name() + " reads the states of several hosts, which induction does not" + " support. Verify the model with check.");
+                        "action "
+                                + action.type().name()
+                                + " reads the states of several hosts, which induction does not"
+                                + " support. Verify the model with check.");
             }
         }
         if (space.instance().setup().faults().happen()) {
             throw new InductionException(
-                    "induction does not support faults or clocks. Set their budgets to 0, or" + " verify the model with check.");
+                    "induction does not support faults or clocks. Set their budgets to 0, or"
+                            + " verify the model with check.");
         }
         this.space = space;
         instance = space.instance();
@@ -108,7 +112,8 @@ public final class Moves {
     private void checkTyped(int slot, Object value) {
         if (space.id(slot, value) < 0) {
             throw new InductionException(
-                    ("the initial value of %s is outside its declared domain: %s." + " Correct the @In, @Range or @AtMost annotations of its record.")
+                    ("the initial value of %s is outside its declared domain: %s. Correct the @In,"
+                                    + " @Range or @AtMost annotations of its record.")
                             .formatted(space.name(slot), value));
         }
     }

@@ -57,7 +57,9 @@ record StepReads(BoundAction action, int host, int state, int shared, int packet
             case HostSharedAction<?, ?> _ -> answer(space, value(space), variables(space));
             case SharedAction<?> _ -> answer(space, variables(space), variables(space));
             case ReadInbox<?, ?> _, PairAction<?, ?> _, ReadHosts<?, ?> _ ->
-                    throw new IllegalStateException("an inbox or other hosts' states are required to evaluate action " + action.type().name());
+                    throw new IllegalStateException(
+                            "an inbox or other hosts' states are required to evaluate action "
+                                    + action.type().name());
         };
     }
 

@@ -18,7 +18,11 @@ record StepReply(Optional<Outcome<?>> outcome, String failure) {
         try {
             return new StepReply(Optional.of(HangGuard.ask(site, step)), "");
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
-            return new StepReply(Optional.empty(), "the step throws " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()));
+            return new StepReply(
+                    Optional.empty(),
+                    "the step throws "
+                            + e.getClass().getSimpleName()
+                            + (e.getMessage() == null ? "" : ": " + e.getMessage()));
         }
     }
 
