@@ -2,7 +2,8 @@ package dev.ironwright.protocols;
 
 /// Something else that a [Setup] says of a protocol as a whole.
 public sealed interface Assumption
-        permits Setup.PairAgreement,
+        permits Deployment,
+                Setup.PairAgreement,
                 Setup.Symmetry,
                 Fairness,
                 Faults,

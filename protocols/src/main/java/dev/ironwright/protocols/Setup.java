@@ -337,6 +337,47 @@ public record Setup(
         return assuming(List.of(new Programs(conversation, Set.of(roles))));
     }
 
+    /// Declares that the protocol recovers from lost packets and recognizes repeated client
+    /// requests, whatever its network. Generated servers may then drop packets for a peer that is
+    /// down. The declaration is trusted: check it with [Faults#drops] and [Faults#duplicates].
+    public Setup handlingRetries() {
+        return assuming(List.of(new Deployment.HandlesRetries()));
+    }
+
+    /// Returns whether [#handlingRetries] was declared.
+    public boolean handlesRetries() {
+        return !assumed(Deployment.HandlesRetries.class).isEmpty();
+    }
+
+    /// Returns whether a running server may receive a client's request more than once.
+    public boolean toleratesDuplicates() {
+        return !network.consumes() || faults().duplicates() > 0 || handlesRetries();
+    }
+
+    /// Declares that servers evict sessions with a [SessionTable]. Generated clients then derive
+    /// request numbers from their clocks, so the numbers increase but are not consecutive.
+    public Setup boundingSessions() {
+        return assuming(List.of(new Deployment.BoundsSessions()));
+    }
+
+    /// Returns whether [#boundingSessions] was declared.
+    public boolean boundsSessions() {
+        return !assumed(Deployment.BoundsSessions.class).isEmpty();
+    }
+
+    /// Makes generated clients reject requests with more characters than this `int` parameter.
+    public Setup requestLimit(String parameter) {
+        RepeatedSettings.report(requestLimit().isPresent(), "requestLimit", "is ignored");
+        return assuming(List.of(new Deployment.RequestLimit(parameter)));
+    }
+
+    /// Returns the name of the parameter that limits the length of requests.
+    public Optional<String> requestLimit() {
+        return assumed(Deployment.RequestLimit.class).stream()
+                .map(Deployment.RequestLimit::parameter)
+                .findFirst();
+    }
+
     /// The conversations of programs outside, when there are any.
     public Optional<Programs> programs() {
         return assumed(Programs.class).stream().findFirst();

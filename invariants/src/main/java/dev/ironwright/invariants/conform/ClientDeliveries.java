@@ -34,14 +34,19 @@ final class ClientDeliveries {
     }
 
     void receive(Packet<?> packet) throws DifferenceException {
-        if (!setup.network().consumes()
-                || setup.faults().duplicates() > 0
-                || setup.clients()
-                        .filter(it -> it.request().isInstance(packet.message()))
-                        .isEmpty()) {
+        receive(packet, 0);
+    }
+
+    /// @param delivery the number that the client's runtime gave to the packet, or 0
+    void receive(Packet<?> packet, long delivery) throws DifferenceException {
+        boolean numbered =
+                setup.clients().filter(it -> it.request().isInstance(packet.message())).isPresent();
+        if (setup.toleratesDuplicates() || (!numbered && delivery == 0)) {
             return;
         }
-        var request = new Request(packet.source(), number((Record) packet.message()));
+        var request =
+                new Request(
+                        packet.source(), numbered ? number((Record) packet.message()) : delivery);
         if (delivered.put(request, sends) != null) {
             throw difference(request, "twice, but the model's network never duplicates packets");
         }

@@ -39,6 +39,8 @@ enum Change {
     SKIPPED_TO(14),
     /// How many messages were ever sent to servers: tells whether the host does the same again.
     SENT(15),
+    /// Server, number: the newest message to it replaces all from this number on.
+    SUPERSEDED(16),
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.

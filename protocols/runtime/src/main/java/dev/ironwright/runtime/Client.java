@@ -3,6 +3,9 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.Conversation.Question;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Asks the servers of a cluster, many requests at once. For all threads.
 ///
-/// A request is asked again until it is answered, also when nobody waits for the answer any longer.
+/// A request is retransmitted until it is answered, times out or is cancelled.
 /// Requests that are under way at once may be executed in any order.
 public final class Client implements AutoCloseable {
 
@@ -34,16 +37,20 @@ public final class Client implements AutoCloseable {
 
     private static final int TICK_MILLIS = 25;
 
-    /// A session makes fewer requests a millisecond than this power of two.
-    private static final int NUMBERS_PER_MILLI_BITS = 12;
+    /// Names for sessions that replace ended ones. When they run out, the client reconnects.
+    private static final int SPARE_SESSIONS = 64;
 
     private final HostCode code;
     private final ClusterConfiguration configuration;
     private final int atOnce;
     private final ServerConnections connections;
-    private final List<Conversation> conversations = new ArrayList<>();
+    private final int maxRequestLength;
+    private volatile SessionPool pool;
+
+    /// Exhausted pools with requests still in flight.
+    private final List<SessionPool> draining = new ArrayList<>();
+
     private final List<Client> others = new ArrayList<>();
-    private final Queue<Conversation> free = new ArrayDeque<>();
     private final Queue<Question> waiting = new ArrayDeque<>();
     private final Queue<Question> handedOver = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean handingOver = new AtomicBoolean();
@@ -58,7 +65,9 @@ public final class Client implements AutoCloseable {
         this.configuration = configuration;
         this.atOnce = atOnce;
         this.connections = connections;
-        connections.start(new Listener());
+        maxRequestLength = code.maxRequestLength(configuration.parameters());
+        pool = new SessionPool(code, configuration, connections, this::askWaiting);
+        connections.start(pool);
     }
 
     /// Begins to connect to all servers. Requests wait until there is a connection.
@@ -80,7 +89,10 @@ public final class Client implements AutoCloseable {
                     "requests at once: expected=1..%d found=%d"
                             .formatted(ServerConnections.MOST_SESSIONS, atOnce));
         }
-        var connections = ServerConnections.of(configuration, atOnce);
+        var connections =
+                ServerConnections.of(
+                        configuration,
+                        Math.min(atOnce + SPARE_SESSIONS, ServerConnections.MOST_SESSIONS));
         var client = new Client(code, configuration, atOnce, connections);
         connections.every(TICK_MILLIS, client::tick);
         return client;
@@ -88,7 +100,8 @@ public final class Client implements AutoCloseable {
 
     /// Another client on the thread of this one, which is closed with it.
     Client beside() {
-        var other = new Client(code, configuration, atOnce, connections.beside(atOnce));
+        var other =
+                new Client(code, configuration, atOnce, connections.beside(connections.sessions()));
         connections.execute(() -> others.add(other));
         return other;
     }
@@ -99,12 +112,13 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<byte[]> ask(byte[] request) {
         var question = new Question(request, new CompletableFuture<>());
         if (request.length > MOST_BYTES) {
-            question.answer()
-                    .completeExceptionally(
-                            new IllegalArgumentException(
-                                    "a request is too long: bytes=%d limit=%d"
-                                            .formatted(request.length, MOST_BYTES)));
-            return question.answer();
+            return tooLong("bytes", request.length, MOST_BYTES);
+        }
+        if (request.length > maxRequestLength) {
+            int length = characters(request);
+            if (length > maxRequestLength) {
+                return tooLong("characters", length, maxRequestLength);
+            }
         }
         if (connections.isOwnThread()) {
             begin(question);
@@ -122,6 +136,7 @@ public final class Client implements AutoCloseable {
     /// Sends a request and waits for its answer.
     ///
     /// @throws TimeoutException when there was none in time; the request may still be executed
+    /// @throws SessionExpiredException if the servers have discarded the request's session
     public byte[] ask(byte[] request, Duration timeout)
             throws TimeoutException, InterruptedException {
         if (connections.isOwnThread()) {
@@ -135,10 +150,16 @@ public final class Client implements AutoCloseable {
             var late =
                     new TimeoutException(
                             "no answer in %d ms: connections that failed=%s"
-                                    .formatted(timeout.toMillis(), connections.problems()));
+                                    .formatted(timeout.toMillis(), problems()));
             late.initCause(e);
             throw late;
+        } catch (InterruptedException e) {
+            answer.cancel(false);
+            throw e;
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof SessionExpiredException expired) {
+                throw expired;
+            }
             throw new IllegalStateException("the request failed: " + e.getCause(), e);
         }
     }
@@ -146,7 +167,7 @@ public final class Client implements AutoCloseable {
     /// The server that answered the last request, where only one serves. Only for the client's own
     /// thread.
     public Optional<HostName> leader() {
-        return conversations.stream().flatMap(each -> each.leader().stream()).findFirst();
+        return pool.leader();
     }
 
     Endpoint endpoint() {
@@ -160,7 +181,7 @@ public final class Client implements AutoCloseable {
 
     /// Why there is no connection to a server, for people.
     public Map<HostName, String> problems() {
-        return connections.problems();
+        return pool.connections().problems();
     }
 
     private void takeHandedOver() {
@@ -188,50 +209,68 @@ public final class Client implements AutoCloseable {
     }
 
     private void askWaiting() {
-        while (!waiting.isEmpty() && connections.isAnyConnected()) {
+        while (!closed
+                && !waiting.isEmpty()
+                && pool.connections().isAnyConnected()
+                && inFlight() < atOnce) {
             if (waiting.element().answer().isDone()) {
                 waiting.remove();
-                continue;
-            }
-            if (free.isEmpty()) {
-                if (conversations.size() == atOnce) {
-                    return;
-                }
-                free.add(converse());
-            }
-            var conversation = free.remove();
-            if (!conversation.ask(waiting.remove(), System.nanoTime())) {
-                free.add(conversation);
+            } else if (pool.isExhausted()) {
+                draining.add(pool);
+                var next = pool.connections().successor();
+                pool = new SessionPool(code, configuration, next, this::askWaiting);
+                next.start(pool);
+            } else {
+                pool.ask(waiting.remove());
             }
         }
     }
 
-    private Conversation converse() {
-        var name = connections.session(conversations.size());
-        var session = code.session(name, configuration.servers(), configuration.parameters());
-        session.startAfter(System.currentTimeMillis() << NUMBERS_PER_MILLI_BITS);
-        var conversation =
-                new Conversation(
-                        session,
-                        message -> connections.send(name, message.to(), message.message()));
-        conversations.add(conversation);
-        return conversation;
+    private int inFlight() {
+        int count = pool.inFlight();
+        for (var old : draining) {
+            count += old.inFlight();
+        }
+        return count;
     }
 
     private void tick() {
         long now = System.nanoTime();
-        conversations.forEach(conversation -> conversation.tick(now));
+        pool.tick(now);
+        for (var old : List.copyOf(draining)) {
+            old.tick(now);
+            if (old.inFlight() == 0) {
+                old.close();
+                draining.remove(old);
+            }
+        }
+        askWaiting();
         others.forEach(Client::tick);
     }
 
-    /// Closes the connections. Requests that wait for an answer fail.
+    /// Ends the sessions and closes the connections. Requests that wait for an answer fail.
     @Override
     public void close() {
         closed = true;
+        try {
+            if (connections.isOwnThread()) {
+                endSessions();
+            } else {
+                CompletableFuture.runAsync(this::endSessions, connections).join();
+            }
+        } catch (RejectedExecutionException _) {
+            // Already closed.
+        }
         connections.close();
-        conversations.forEach(conversation -> conversation.fail(closedNow()));
-        failAll(waiting);
         failAll(handedOver);
+    }
+
+    private void endSessions() {
+        closed = true;
+        pool.close();
+        draining.forEach(SessionPool::close);
+        others.forEach(Client::endSessions);
+        failAll(waiting);
     }
 
     private static void failAll(Queue<Question> questions) {
@@ -244,35 +283,21 @@ public final class Client implements AutoCloseable {
         return new IllegalStateException("the client is closed");
     }
 
-    private final class Listener implements ServerConnections.Listener {
+    private static CompletableFuture<byte[]> tooLong(String unit, int length, int limit) {
+        return CompletableFuture.failedFuture(
+                new IllegalArgumentException(
+                        "a request is too long: %s=%d limit=%d. Split it into smaller requests"
+                                .formatted(unit, length, limit)));
+    }
 
-        @Override
-        public void connected(HostName server) {
-            conversations.forEach(conversation -> conversation.connected(server));
-            askWaiting();
+    /// Counts as servers do: each byte that is not valid UTF-8 is one character.
+    private static int characters(byte[] request) {
+        var decoder = StandardCharsets.UTF_8.newDecoder();
+        var in = ByteBuffer.wrap(request);
+        var out = CharBuffer.allocate(request.length);
+        while (decoder.decode(in, out, true).isError()) {
+            out.put((char) in.get());
         }
-
-        @Override
-        public void disconnected(HostName server) {
-            long now = System.nanoTime();
-            conversations.forEach(conversation -> conversation.disconnected(server, now));
-        }
-
-        @Override
-        public boolean received(HostName server, HostName session, byte[] message) {
-            int number = connections.number(session);
-            if (number >= conversations.size()) {
-                return false;
-            }
-            var conversation = conversations.get(number);
-            var answer = conversation.hear(server, message);
-            if (answer != null) {
-                free.add(conversation);
-                askWaiting();
-                answer.run();
-            }
-            return (answer != null && !conversation.isRedundant(server))
-                    || !conversation.takesFirstAnswer();
-        }
+        return out.position();
     }
 }

@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// One client's conversation with the servers: one request after the other.
@@ -8,8 +9,29 @@ import java.util.Optional;
 /// Decides what is sent to whom; [Client] does the sending and keeps the time.
 public interface ClientSession {
 
+    /// Opens a session of the protocol with the delivery guarantees of the model's network.
+    static ClientSession open(
+            HostCode code, HostName self, List<HostName> servers, Map<String, String> parameters) {
+        var session = code.session(self, servers, parameters);
+        if (code.boundsSessions() && session instanceof NumberedSession numbered) {
+            numbered.allowEviction();
+        }
+        if (!code.toleratesDuplicates()) {
+            session = new ReliableSession(session, servers);
+        }
+        return code.expiresSessions() ? new RegisteredSession(session) : session;
+    }
+
+    /// Takes over routing hints from a session whose request timed out.
+    default void replace(ClientSession abandoned) {}
+
+    /// Returns the message that a host receives when this session ends, if the protocol has one.
+    default Optional<byte[]> farewell() {
+        return Optional.empty();
+    }
+
     /// Numbers requests from here on, where the protocol numbers them and has room for it. To be called
-    /// before the first.
+    /// before the first, and again between requests if [HostCode#boundsSessions].
     ///
     /// A later client may have the name of an earlier one by chance. Servers would take its requests for
     /// old ones if its numbers were not higher.
@@ -23,7 +45,9 @@ public interface ClientSession {
     /// The request has waited for too long, or the connection to a server broke: whom to ask again.
     List<Host.Sent> askAgain();
 
-    /// What a server says.
+    /// Handles a message from a server.
+    ///
+    /// @throws SessionExpiredException if the server has discarded this session
     Heard hear(HostName source, byte[] message);
 
     /// True when the first answer to a request is all that it waits for, whichever server gives it. Then

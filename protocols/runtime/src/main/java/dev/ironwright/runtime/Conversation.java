@@ -3,8 +3,10 @@ package dev.ironwright.runtime;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -22,9 +24,11 @@ final class Conversation {
     private final Predicate<Host.Sent> sender;
     private final List<HostName> asked = new ArrayList<>();
     private final List<Host.Sent> unsent = new ArrayList<>();
+    private final Set<HostName> contacted = new HashSet<>();
     private @Nullable CompletableFuture<byte[]> answer;
     private long pause;
     private long askedAt;
+    private long numberedFrom;
 
     /// @param sender sends, and says whether there was a connection
     Conversation(ClientSession session, Predicate<Host.Sent> sender) {
@@ -67,29 +71,63 @@ final class Conversation {
     private void pass(List<Host.Sent> messages) {
         for (var message : messages) {
             asked.add(message.to());
-            if (!sender.test(message)) {
+            if (!transmit(message)) {
                 unsent.add(message);
             }
         }
     }
 
+    private boolean transmit(Host.Sent message) {
+        boolean sent = sender.test(message);
+        if (sent) {
+            contacted.add(message.to());
+        }
+        return sent;
+    }
+
+    /// Returns the servers that may have received a message of this session.
+    Set<HostName> contacted() {
+        return contacted;
+    }
+
+    /// Raises the request numbers to `first` if they lag by more than the tolerance.
+    void renumber(long first, long tolerance) {
+        if (first - numberedFrom > tolerance) {
+            numberedFrom = first;
+            session.startAfter(first);
+        }
+    }
+
+    ClientSession session() {
+        return session;
+    }
+
+    private boolean isAwaited() {
+        return answer != null && !answer.isDone();
+    }
+
+    /// Returns whether the caller has cancelled the request or let it time out.
+    boolean isAbandoned() {
+        return answer != null && answer.isDone();
+    }
+
     /// Asks again when the answer is late.
     void tick(long now) {
-        if (answer != null && now - askedAt >= pause) {
+        if (isAwaited() && now - askedAt >= pause) {
             askAgain(now);
         }
     }
 
     /// There is a connection to this server: sends what could not be sent.
     void connected(HostName server) {
-        if (answer != null) {
-            unsent.removeIf(message -> message.to().equals(server) && sender.test(message));
+        if (isAwaited()) {
+            unsent.removeIf(message -> message.to().equals(server) && transmit(message));
         }
     }
 
     /// The connection to this server ended, perhaps with the request or its answer.
     void disconnected(HostName server, long now) {
-        if (answer != null && asked.contains(server)) {
+        if (isAwaited() && asked.contains(server)) {
             askAgain(now);
         }
     }
@@ -99,7 +137,9 @@ final class Conversation {
     /// @return what to do when this was the answer; the conversation is free before that is done
     @Nullable Runnable hear(HostName server, byte[] message) {
         var heard = session.hear(server, message);
-        pass(heard.next());
+        if (!isAbandoned() || heard.answer().isPresent()) {
+            pass(heard.next());
+        }
         var waits = answer;
         if (heard.answer().isEmpty() || waits == null) {
             return null;

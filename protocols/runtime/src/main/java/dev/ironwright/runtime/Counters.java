@@ -40,7 +40,11 @@ public final class Counters {
         /// Bytes written to the journal.
         JOURNAL_BYTES,
         /// Snapshots begun.
-        SNAPSHOTS
+        SNAPSHOTS,
+        /// Chunks of large messages sent to servers.
+        CHUNKS_SENT,
+        /// Times that the host paused because a peer's queue was full.
+        PAUSES
     }
 
     private static final long LONGEST_SYNC_MICROS = 60_000_000;

@@ -20,6 +20,7 @@ final class Dialer {
     private final byte[] hello;
     private final Consumer<String> onFailure;
     private int pause = FIRST_PAUSE_MILLIS;
+    private boolean stopped;
 
     /// @param address looked up anew each time unless it is a number
     /// @param hello what is said first
@@ -51,7 +52,15 @@ final class Dialer {
         });
     }
 
+    /// Makes no further attempts.
+    void stop() {
+        stopped = true;
+    }
+
     private void connect(InetSocketAddress found) {
+        if (stopped) {
+            return;
+        }
         if (found.isUnresolved()) {
             failed("no such address: " + found.getHostString());
             return;

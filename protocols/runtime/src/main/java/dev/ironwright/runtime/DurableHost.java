@@ -110,7 +110,12 @@ final class DurableHost {
     }
 
     private Reception offer(HostName source, byte[] message) {
-        if (setup.code().ordered() && waiting.holds(source)) {
+        // A session orders its own messages, and its acknowledgements must not wait behind them.
+        boolean isSessionFrame =
+                host instanceof SessionHost
+                        && !setup.code().toleratesDuplicates()
+                        && SessionEnvelope.of(message) != null;
+        if (setup.code().ordered() && !isSessionFrame && waiting.holds(source)) {
             return Reception.SKIPPED;
         }
         var reception = host.receive(source, message, time);
@@ -232,7 +237,13 @@ final class DurableHost {
         peer.outbox.removeBefore(number + 1);
     }
 
-    /// Gives up the messages below this number.
+    /// Replaces the unsent messages from this number on with the newest one.
+    void supersede(Peer peer, long number) {
+        note(Change.SUPERSEDED, peer).putNumber(number);
+        peer.outbox.supersede(number);
+    }
+
+    /// Drops the messages below this number. Only journals of earlier versions contain this.
     void lose(Peer peer, long number) {
         note(Change.LOST, peer).putNumber(number);
         peer.outbox.removeBefore(number);

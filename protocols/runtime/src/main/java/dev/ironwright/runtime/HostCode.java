@@ -41,6 +41,28 @@ public interface HostCode {
         return false;
     }
 
+    /// Returns whether a host may receive a client's packet twice. If not, the runtime numbers the
+    /// packets between clients and servers and delivers each once.
+    default boolean toleratesDuplicates() {
+        return true;
+    }
+
+    /// Returns whether servers keep state for each client that is discarded when its session ends.
+    /// Must be true if duplicates are not tolerated or there is a [ClientSession#farewell].
+    default boolean expiresSessions() {
+        return !toleratesDuplicates();
+    }
+
+    /// Returns whether the protocol evicts the sessions with the lowest request numbers.
+    default boolean boundsSessions() {
+        return false;
+    }
+
+    /// Returns the maximum number of characters in a request.
+    default int maxRequestLength(Map<String, String> parameters) {
+        return Integer.MAX_VALUE;
+    }
+
     /// A host that starts for the first time. What it sends at once is in its [Host#drain].
     ///
     /// @param hosts all servers, role by role

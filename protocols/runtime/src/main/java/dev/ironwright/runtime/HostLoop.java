@@ -52,7 +52,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// The state with all changes that are being written, when it is to take their place.
     private @Nullable Supplier<byte[]> snapshot;
 
-    private long clock = -1;
+    private final HostClock clock = new HostClock();
+    private final SessionExpiry sessions;
+
+    private boolean paused;
     private @Nullable HostStoppedException stopped;
 
     private HostLoop(
@@ -68,12 +71,15 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.transport = transport;
         this.counters = counters;
         toleratesLoss = setup.code().toleratesLoss();
+
+        sessions = new SessionExpiry(host, transport);
         settling = new HostTurn(host, setup.code(), options, counters);
         for (var peer : host.peers()) {
             if (peer != host.self()) {
                 var handshake = new Handshake(host, peer, journal.incarnation(), options);
                 var timeout = new RetransmissionTimeout(transport.losesFrames());
-                allLinks.add(new Link(host, peer, handshake, counters, timeout));
+                allLinks.add(
+                        new Link(host, peer, handshake, counters, timeout, options.bytesPerPeer()));
                 links.put(peer.name, allLinks.getLast());
             }
         }
@@ -144,16 +150,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     private long run(long now) throws IOException {
         counters.add(Count.TURNS);
-        advance(now);
+        host.advance(clock.elapsed(host.time, now));
         finishWriting();
         if (writing != null && host.log().size() > MOST_UNWRITTEN_BYTES) {
             return TICK;
         }
         boolean unsettled = step();
         refuseOversized();
-        for (var link : allLinks) {
-            limit(link);
-        }
+        limitBacklogs();
         if (writing == null) {
             send();
         }
@@ -165,7 +169,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (unsettled || !fromServers.isEmpty()) {
             return 0;
         }
-        return fromClients.isEmpty() ? TICK : batching.delay(fromClients.size(), host.time);
+        return paused || fromClients.isEmpty()
+                ? TICK
+                : batching.delay(fromClients.size(), host.time);
     }
 
     /// Delivers packets and runs actions. Returns true if the host has more to do.
@@ -173,18 +179,16 @@ public final class HostLoop implements Transport.Listener, Closeable {
         long sent = host.sent;
         int replies = host.pendingReplies();
         boolean changed = takeFromServers();
+        if (paused) {
+            host.drain();
+            return false;
+        }
+        sessions.sweep(fromClients);
         boolean requested = batching.delay(fromClients.size(), host.time) == 0 && takeFromClients();
         boolean unsettled = settling.settle(changed || requested);
         batching.turnEnded(
                 requested && host.sent > sent, host.pendingReplies() > replies, host.time);
         return unsettled;
-    }
-
-    /// When the clock goes back, the host's time goes on from where it was, as fast as the clock.
-    private void advance(long now) {
-        long passed = clock < 0 ? 0 : Math.max(0, now - clock);
-        clock = now;
-        host.advance(Math.max(passed, now - host.time));
     }
 
     private boolean takeFromServers() {
@@ -194,7 +198,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             var link = links.get(frame.source());
             try {
                 if (link != null) {
-                    taken += link.receive(frame.bytes());
+                    taken += link.receive(frame.bytes(), accepts(link));
                 }
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
@@ -231,20 +235,34 @@ public final class HostLoop implements Transport.Listener, Closeable {
         options.reports().accept(what);
     }
 
-    private void limit(Link link) {
-        var outbox = link.peer().outbox;
-        long bytes = outbox.bytesBehindFirst();
-        // A large message must have the time to get there, though another one comes behind it.
-        long limit = Math.max(options.bytesPerPeer(), 2 * outbox.largest());
-        if (bytes <= limit) {
-            return;
+    /// Drops messages for a peer whose queue is full, or pauses if none may be lost.
+    private void limitBacklogs() {
+        boolean wasPaused = paused;
+        paused = false;
+        for (var link : allLinks) {
+            if (toleratesLoss) {
+                long dropped = link.backlog().trim();
+                if (dropped > 0) {
+                    counters.add(Count.LOST, dropped);
+                }
+            } else if (link.backlog().exceeds(1)) {
+                paused = true;
+                if (!wasPaused) {
+                    counters.add(Count.PAUSES);
+                    options.reports()
+                            .accept(
+                                    "paused: the queue for %s is full, and the protocol does not tolerate loss. Start that server to resume."
+                                            .formatted(link.peer().name));
+                }
+            }
         }
-        if (!toleratesLoss) {
-            throw new HostStoppedException(
-                    "too much waits for a server that is away, and the protocol does not tolerate loss: server=%s bytes=%d limit=%d"
-                            .formatted(link.peer().name, bytes, limit));
-        }
-        counters.add(Count.LOST, link.limit(limit));
+    }
+
+    /// A paused host still receives from its peers, until that has doubled another peer's queue.
+    private boolean accepts(Link from) {
+        return !paused
+                || from.backlog().exceeds(1)
+                || allLinks.stream().noneMatch(link -> link.backlog().exceeds(2));
     }
 
     private void send() throws IOException {
@@ -329,7 +347,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// The host, to be looked at between turns.
     public Host host() {
-        return host.host;
+        return host.host instanceof SessionHost wrapper ? wrapper.inner() : host.host;
+    }
+
+    /// Reports the host's steps, and the delivery numbers of client packets, to a listener.
+    public void watch(StepListener listener) {
+        host.host.watch(listener);
     }
 
     /// The host's time in milliseconds, which never goes back.

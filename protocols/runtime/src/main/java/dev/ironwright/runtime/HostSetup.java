@@ -31,11 +31,15 @@ public record HostSetup(
     }
 
     Host start() {
-        return code.start(self, hosts, parameters);
+        var host = code.start(self, hosts, parameters);
+        return code.expiresSessions() ? new SessionHost(this, host) : host;
     }
 
     Host restore(byte[] state) throws IOException {
-        return Snapshots.withLargeStack(() -> code.restoreSnapshot(self, hosts, parameters, state));
+        return Snapshots.withLargeStack(() ->
+                code.expiresSessions()
+                        ? SessionHost.restore(this, state)
+                        : code.restoreSnapshot(self, hosts, parameters, state));
     }
 
     /// Returns a mutable copy of the parameters, including defaults.

@@ -102,6 +102,14 @@ final class HostTurn {
     private void limit() {
         var waiting = host.waiting;
         if (!code.toleratesLoss()) {
+            // A client retransmits a packet that it still needs.
+            for (int i = 0; i < waiting.size() && waiting.bytes() > options.bytesPerPeer(); ) {
+                if (host.peer(waiting.get(i).source) == null) {
+                    forget(i);
+                } else {
+                    i++;
+                }
+            }
             if (waiting.bytes() > options.bytesPerPeer()) {
                 throw new HostStoppedException(
                         "too many packets wait that no action takes, and the protocol does not tolerate loss: packets=%d bytes=%d limit=%d"

@@ -17,6 +17,8 @@ import java.util.function.BiConsumer;
 ///           · number of the first message · each message; nothing after the acknowledgement when there is none
 /// the same  1 byte 3 · when the messages between this frame and those received are lost
 /// missing   1 byte 4 · the same without messages, when later ones have come than the next
+/// chunk     1 byte 5 · echo · number acknowledged · message number · length · offset · bytes
+/// progress  1 byte 6 · echo · number acknowledged · message number · bytes received of it
 /// ```
 final class Link {
 
@@ -24,6 +26,8 @@ final class Link {
     private static final int MESSAGES = 2;
     private static final int MESSAGES_AFTER_LOSS = 3;
     private static final int MISSING = 4;
+    private static final int CHUNK = 5;
+    private static final int PROGRESS = 6;
 
     /// Several messages in one frame have fewer bytes than this.
     private static final int FRAME_BYTES = 1 << 16;
@@ -49,6 +53,8 @@ final class Link {
     private final Peer peer;
     private final Handshake handshake;
     private final Counters counters;
+    private final Backlog backlog;
+    private final Chunks chunks;
 
     /// The number of the next message to send, and the bytes of those sent before it.
     private long next = 1;
@@ -75,16 +81,23 @@ final class Link {
             Peer peer,
             Handshake handshake,
             Counters counters,
-            RetransmissionTimeout timeout) {
+            RetransmissionTimeout timeout,
+            long capacity) {
         this.host = host;
         this.peer = peer;
         this.handshake = handshake;
         this.counters = counters;
         this.timeout = timeout;
+        backlog = new Backlog(host, peer, capacity);
+        chunks = new Chunks(capacity);
     }
 
     Peer peer() {
         return peer;
+    }
+
+    Backlog backlog() {
+        return backlog;
     }
 
     void connected() {
@@ -96,37 +109,66 @@ final class Link {
 
     /// Takes a frame, and offers its messages to the host.
     ///
+    /// @param accepting false to ignore the messages, which the peer then retransmits
     /// @return how many messages there were
     /// @throws IOException when this is no frame
-    int receive(byte[] frame) throws IOException {
+    int receive(byte[] frame, boolean accepting) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(frame));
         int kind = in.read();
-        return switch (kind) {
-            case HELLO -> {
-                var hello = Hello.read(in);
-                if (handshake.hear(hello)) {
-                    acknowledged(hello.received());
-                    sendAgain();
-                }
-                yield 0;
+        if (kind < HELLO || kind > PROGRESS) {
+            throw new IOException("there is no such frame: kind=" + kind);
+        }
+        if (kind == HELLO) {
+            receiveHello(Hello.read(in));
+        } else if (handshake.isCurrent(in.readFixedInt())) {
+            acknowledged(in.readNumber());
+            if (kind == MISSING) {
+                othersMissing = true;
+            } else if (kind == PROGRESS) {
+                chunks.acknowledge(in.readNumber(), in.readInt());
+            } else if (accepting) {
+                return kind == CHUNK
+                        ? receiveChunk(in)
+                        : receiveMessages(in, kind == MESSAGES_AFTER_LOSS, frame.length);
             }
-            case MESSAGES, MESSAGES_AFTER_LOSS ->
-                    handshake.isCurrent(in.readFixedInt())
-                            ? receiveMessages(in, kind == MESSAGES_AFTER_LOSS, frame.length)
-                            : 0;
-            case MISSING -> {
-                if (handshake.isCurrent(in.readFixedInt())) {
-                    acknowledged(in.readNumber());
-                    othersMissing = true;
-                }
-                yield 0;
+        }
+        return 0;
+    }
+
+    private void receiveHello(Hello hello) throws IOException {
+        long known = peer.incarnation;
+        if (handshake.hear(hello)) {
+            if (known != 0 && known != peer.incarnation) {
+                backlog.reset();
+                chunks.discard();
             }
-            default -> throw new IOException("there is no such frame: kind=" + kind);
-        };
+            acknowledged(hello.received());
+            sendAgain();
+        }
+    }
+
+    /// Only the sender's oldest message is sent in chunks, so any gap before it is permanent.
+    private int receiveChunk(ByteReader in) throws IOException {
+        long number = in.readNumber();
+        acknowledgeAt = host.time;
+        var message = number > peer.received ? chunks.receive(number, in) : null;
+        if (message == null) {
+            return 0;
+        }
+        if (number > peer.received + 1) {
+            host.skipTo(peer, number);
+        }
+        deliver(message);
+        return 1;
+    }
+
+    private void deliver(byte[] message) {
+        if (host.receive(peer.name, message) == Host.Reception.MALFORMED) {
+            counters.add(Count.MALFORMED);
+        }
     }
 
     private int receiveMessages(ByteReader in, boolean afterLoss, int bytes) throws IOException {
-        acknowledged(in.readNumber());
         if (!in.hasMore()) {
             return 0;
         }
@@ -157,9 +199,7 @@ final class Link {
         for (long number = first; in.hasMore(); number++) {
             var message = in.readBytes();
             if (number == peer.received + 1) {
-                if (host.receive(peer.name, message) == Host.Reception.MALFORMED) {
-                    counters.add(Count.MALFORMED);
-                }
+                deliver(message);
                 messages++;
             }
             unacknowledged += Outbox.cost(message);
@@ -193,28 +233,10 @@ final class Link {
     }
 
     private void sendAgain() {
+        chunks.rewind();
         next = peer.outbox.first();
         onTheWay = 0;
         resendAt = Long.MAX_VALUE;
-    }
-
-    /// Loses the oldest messages until no more than this waits behind the first.
-    ///
-    /// @return how many were lost
-    long limit(long bytes) {
-        var outbox = peer.outbox;
-        long behind = outbox.bytesBehindFirst();
-        long number = outbox.first();
-        for (; behind > bytes; number++) {
-            behind -= Outbox.cost(outbox.get(number + 1));
-        }
-        long lost = number - outbox.first();
-        if (lost > 0) {
-            long before = outbox.bytes();
-            host.lose(peer, number);
-            removed(before - outbox.bytes());
-        }
-        return lost;
     }
 
     /// True when [#send] would send something.
@@ -229,7 +251,12 @@ final class Link {
     }
 
     private boolean hasMessages() {
-        return next < peer.outbox.end() && onTheWay < WINDOW_BYTES;
+        if (next >= backlog.end() || onTheWay >= WINDOW_BYTES) {
+            return false;
+        }
+        var message = peer.outbox.get(next);
+        return !chunks.isLarge(message)
+                || (next == peer.outbox.first() && chunks.canSend(next, message));
     }
 
     private boolean mustAcknowledge() {
@@ -263,7 +290,10 @@ final class Link {
         }
         othersMissing = false;
         while (hasMessages()) {
-            to.accept(peer.name, messages());
+            to.accept(peer.name, chunks.isLarge(peer.outbox.get(next)) ? chunk() : messages());
+        }
+        if (chunks.isProgressDue()) {
+            to.accept(peer.name, chunks.progress(start(PROGRESS, 32)));
         }
         if (isMissing()) {
             to.accept(peer.name, start(MISSING, 16).finish());
@@ -274,8 +304,16 @@ final class Link {
         }
     }
 
+    private byte[] chunk() {
+        backlog.transmitted(next + 1);
+        counters.add(Count.CHUNKS_SENT);
+        resendAt = lateAt() + WINDOW_BYTES / BYTES_PER_MILLI;
+        return chunks.next(start(CHUNK, 32), next, peer.outbox.get(next));
+    }
+
     private byte[] messages() {
-        long end = endOfFrame(next, peer.outbox.end());
+        long end = endOfFrame(next, backlog.end());
+        backlog.transmitted(end);
         var frame = frame(next, end);
         timeout.sent(next, host.time);
         boolean first = onTheWay == 0;
@@ -293,7 +331,9 @@ final class Link {
         var outbox = peer.outbox;
         long end = from;
         for (long bytes = 0;
-                end < limit && (bytes == 0 || bytes + outbox.get(end).length < FRAME_BYTES);
+                end < limit
+                        && !chunks.isLarge(outbox.get(end))
+                        && (bytes == 0 || bytes + outbox.get(end).length < FRAME_BYTES);
                 end++) {
             int length = outbox.get(end).length;
             bytes += ByteWriter.lengthOf(length) + length;

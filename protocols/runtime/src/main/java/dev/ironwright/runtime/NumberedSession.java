@@ -1,11 +1,13 @@
 package dev.ironwright.runtime;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A conversation in which every request has a number, and its answer has the same.
 ///
@@ -16,6 +18,11 @@ public final class NumberedSession implements ClientSession {
 
     /// A server that answered none of so many requests may be gone.
     private static final int RECENT = 3;
+
+    /// The marker bit and the reply that the language's `SessionTable` defines.
+    private static final long EVICTABLE = 1L << 56;
+
+    private static final Pattern EVICTED = Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
 
     private final List<HostName> servers;
     private final Wording wording;
@@ -35,6 +42,7 @@ public final class NumberedSession implements ClientSession {
     private byte[] message = {};
     private boolean waits;
     private boolean asksAll;
+    private boolean evictable;
 
     /// The last request that another server answered before the preferred one; 0 once the
     /// preferred server has answered it too, and -1 initially.
@@ -70,7 +78,32 @@ public final class NumberedSession implements ClientSession {
 
     @Override
     public void startAfter(long first) {
-        offset = first;
+        offset = Math.max(offset, evictable ? EVICTABLE | first : first);
+    }
+
+    /// Marks the requests as those of a client that understands the reply for an evicted session.
+    void allowEviction() {
+        evictable = true;
+        offset = EVICTABLE;
+    }
+
+    private void checkEviction(HostName server, Answer answer) {
+        var content = answer.content();
+        if (content.length > 0 && content[0] == '!') {
+            var notice = EVICTED.matcher(new String(content, StandardCharsets.ISO_8859_1));
+            if (notice.matches() && Long.parseLong(notice.group(1)) == answer.number()) {
+                throw new SessionExpiredException(
+                        server, Long.parseLong(notice.group(2)) - EVICTABLE);
+            }
+        }
+    }
+
+    /// Tries the next server, or timeouts shorter than the first retry would never find the leader.
+    @Override
+    public void replace(ClientSession abandoned) {
+        if (abandoned instanceof NumberedSession other && !other.asksAll) {
+            preferred = servers.get((servers.indexOf(other.preferred) + 1) % servers.size());
+        }
     }
 
     private byte[] say(long next, byte[] request) {
@@ -151,6 +184,7 @@ public final class NumberedSession implements ClientSession {
         if (!waits || answer.isEmpty()) {
             return new Heard(Optional.empty(), List.of());
         }
+        checkEviction(source, answer.get());
         waits = false;
         if (!source.equals(preferred)) {
             duplicated = overtaken == 0 && !asksAll;

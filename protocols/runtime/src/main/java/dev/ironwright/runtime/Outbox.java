@@ -78,6 +78,18 @@ final class Outbox {
         }
     }
 
+    /// Replaces all messages from this number on with the newest one.
+    @SuppressWarnings("NullAway") // A slot outside of first to end is never read.
+    void supersede(long number) {
+        var newest = get(end - 1);
+        while (end > number) {
+            end--;
+            bytes -= cost(get(end));
+            ring[slot(end)] = null;
+        }
+        add(newest);
+    }
+
     /// What is here counts from 1 again, for a server that knows nothing.
     void renumber() {
         restore(1, messages());

@@ -87,6 +87,7 @@ final class Replaying implements Journal.Replay {
                             "state",
                             in.readFixedInt(),
                             ReplayDigests.unordered(ReplayDigests.encode(durable.host)));
+            case SUPERSEDED -> durable.supersede(peer(in), in.readNumber());
             case SENT -> expect(in.readNumber(), durable.sent);
         }
     }

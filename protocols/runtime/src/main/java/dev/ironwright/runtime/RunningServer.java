@@ -105,7 +105,7 @@ public final class RunningServer implements AutoCloseable {
         var folder = configuration.log().get();
         var opened = StepLog.open(folder, setup.code().protocol(), setup.self());
         try {
-            loop.host().watch(opened);
+            loop.watch(opened);
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage() + ": " + e.getCause(), e);
         }

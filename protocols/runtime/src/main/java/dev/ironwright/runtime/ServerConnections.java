@@ -1,7 +1,9 @@
 package dev.ironwright.runtime;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -25,6 +27,8 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private final Map<HostName, Connection> servers = new HashMap<>();
     private final Map<HostName, String> problems = new ConcurrentSkipListMap<>();
     private boolean flushComes;
+    private final List<Dialer> dialers = new ArrayList<>();
+    private boolean retired;
 
     /// Hears from the servers, on the thread of the connections.
     public interface Listener {
@@ -66,6 +70,30 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return new ServerConnections(configuration, sessions, endpoint.beside());
     }
 
+    /// Returns connections with new session names, on the same thread and closed with these.
+    ServerConnections successor() {
+        var next = new ServerConnections(configuration, hello.names(), endpoint);
+        next.problems.putAll(problems);
+        return next;
+    }
+
+    int sessions() {
+        return hello.names();
+    }
+
+    boolean isConnected(HostName server) {
+        return servers.containsKey(server);
+    }
+
+    /// Flushes and disconnects for good, but leaves the thread running.
+    void retire() {
+        retired = true;
+        dialers.forEach(Dialer::stop);
+        flush();
+        List.copyOf(servers.values())
+                .forEach(it -> it.close(Closing.HERE, "the sessions have ended"));
+    }
+
     /// Connects to all servers, again and again until it is closed.
     public void start(Listener listener) {
         execute(() -> configuration.servers().forEach(server -> dial(server, listener)));
@@ -73,13 +101,15 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
     private void dial(HostName server, Listener listener) {
         var owner = new Owner(server, listener);
-        new Dialer(
+        var dialer =
+                new Dialer(
                         endpoint,
                         configuration.address(server),
                         channel -> new Connection(channel, owner, QUEUE),
                         hello,
-                        why -> problems.put(server, why))
-                .dial();
+                        why -> problems.put(server, why));
+        dialers.add(dialer);
+        dialer.dial();
     }
 
     /// The name of a session, counted from 0.
@@ -166,6 +196,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
         @Override
         public int greeted(Connection connection, Greeting other) throws RefusedException {
+            if (retired) {
+                throw new RefusedException(Closing.HERE, "the sessions have ended");
+            }
             hello.checkSameCluster(other);
             other.checkIs(server);
             Tls.checkName(connection.channel(), server);

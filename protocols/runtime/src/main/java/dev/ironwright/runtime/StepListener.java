@@ -37,4 +37,7 @@ public interface StepListener {
 
     /// No action took this packet, but some look back on it later.
     void kept(long time, Letter packet);
+
+    /// Reports the number that a client gave to the packet now offered to the host; 0 afterwards.
+    default void delivering(long number) {}
 }

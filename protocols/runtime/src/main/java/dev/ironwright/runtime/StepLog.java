@@ -28,6 +28,7 @@ public final class StepLog implements StepListener, AutoCloseable {
     private final Path file;
     private @Nullable OutputStream out;
     private long steps;
+    private long delivery;
 
     private StepLog(String protocol, HostName self, Path file) {
         this.protocol = protocol;
@@ -93,8 +94,14 @@ public final class StepLog implements StepListener, AutoCloseable {
         write(line().name("time").value(time).name("kept").value(packet));
     }
 
+    @Override
+    public void delivering(long number) {
+        delivery = number;
+    }
+
     private StepValues line() {
-        return new StepValues().open().name("host").value(self.toString());
+        var line = new StepValues().open().name("host").value(self.toString());
+        return delivery == 0 ? line : line.name("delivery").value(delivery);
     }
 
     private void write(StepValues line) {

@@ -223,6 +223,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     @Override
+    public boolean isConnected(HostName client) {
+        return neighbours.find(client) != null;
+    }
+
+    @Override
     public boolean losesFrames() {
         return datagrams.isPresent();
     }

@@ -27,6 +27,11 @@ public interface Transport {
         return true;
     }
 
+    /// Returns false if the client has no connection, so that its session may expire.
+    default boolean isConnected(HostName client) {
+        return true;
+    }
+
     /// Hears from a transport, on the thread of the host's loop.
     interface Listener {
 

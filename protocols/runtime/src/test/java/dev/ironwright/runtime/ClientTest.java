@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import static dev.ironwright.runtime.LocalCluster.PATIENCE;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -98,5 +103,50 @@ final class ClientTest {
             assertThrows(ExecutionException.class, () -> before.get(1, TimeUnit.MINUTES));
             assertThrows(ExecutionException.class, () -> after.get(1, TimeUnit.MINUTES));
         }
+    }
+
+    @Test
+    void cancelledRequestsFreeTheirSessions() throws Exception {
+        try (var cluster = new LocalCluster(ECHO, 2, Optional.of(folder), _ -> Optional.empty());
+                var client = Client.connect(ECHO, cluster.configuration(), 1)) {
+            assertArrayEquals(new byte[1], client.ask(new byte[1], PATIENCE));
+            cluster.stop(1);
+            long before = requests(cluster);
+            // More than the client has session names for.
+            for (int i = 1; i <= 70; i++) {
+                var answer = client.ask(new byte[1]);
+                long expected = before + i;
+                LocalCluster.await("the request arrives", () -> requests(cluster) >= expected);
+                answer.cancel(false);
+            }
+            cluster.start(1);
+            assertArrayEquals(new byte[2], client.ask(new byte[2], PATIENCE));
+        }
+    }
+
+    private static long requests(LocalCluster cluster) {
+        try {
+            var state = (Map<?, ?>) cluster.running(0).status().get("state");
+            return Long.parseLong(String.valueOf(state.get("requests")));
+        } catch (ExecutionException | InterruptedException | TimeoutException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aCancelledRequestIsNotResent() {
+        var server = new HostName("replica", 0);
+        var sent = new ArrayList<Host.Sent>();
+        var conversation =
+                new Conversation(ECHO.session(server, List.of(server), Map.of()), sent::add);
+        var answer = new CompletableFuture<byte[]>();
+        conversation.ask(new Conversation.Question(new byte[1], answer), 0);
+        conversation.tick(PATIENCE.toNanos());
+        assertEquals(2, sent.size());
+        answer.cancel(false);
+        conversation.tick(2 * PATIENCE.toNanos());
+        conversation.disconnected(server, 2 * PATIENCE.toNanos());
+        conversation.connected(server);
+        assertEquals(2, sent.size());
     }
 }

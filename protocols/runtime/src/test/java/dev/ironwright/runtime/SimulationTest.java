@@ -89,7 +89,7 @@ class SimulationTest {
     }
 
     @Test
-    void losesOnlyTheOldestWhereLossIsTolerated() {
+    void deliversTheNewestMessageWhereLossIsTolerated() {
         long lost = 0;
         for (long seed = 0; seed < 100; seed++) {
             lost += countUp(seed);

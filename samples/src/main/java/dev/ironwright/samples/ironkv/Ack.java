@@ -1,4 +1,8 @@
 package dev.ironwright.samples.ironkv;
 
 /// "I have everything from you up to this number."
-public record Ack(int seqno) implements Frame {}
+public record Ack(int seqno) implements Frame {
+
+    /// The number with which a client's session ends. No packet from that client follows it.
+    static final int END_OF_SESSION = -1;
+}

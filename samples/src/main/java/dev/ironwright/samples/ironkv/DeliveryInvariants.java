@@ -73,13 +73,14 @@ interface DeliveryInvariants {
     }
 
     /// No message has a number that its sender has not come to.
-    record NoPacketContainsUnsentSeqno(Packet<SingleMessage> packet, At<Host> sender)
-            implements Invariant {
+    record NoPacketContainsUnsentSeqno(
+            Packet<SingleMessage> packet, At<Host> sender, Packets<Ack> acks) implements Invariant {
         @Override
         public boolean holds() {
             return !packet.source().equals(sender.id())
                     || packet.message().seqno()
-                            <= sender.state().sd().to(packet.destination()).highestSeqno();
+                            <= sender.state().sd().to(packet.destination()).highestSeqno()
+                    || hasLeft(packet.destination(), sender.id(), acks);
         }
     }
 
@@ -94,11 +95,13 @@ interface DeliveryInvariants {
     }
 
     /// Whoever acknowledges a message has taken it and all before it.
-    record AcksOnlyWhatWasReceived(Packet<Ack> ack, At<Host> receiver) implements Invariant {
+    record AcksOnlyWhatWasReceived(Packet<Ack> ack, At<Host> receiver, Packets<Ack> acks)
+            implements Invariant {
         @Override
         public boolean holds() {
             return !ack.source().equals(receiver.id())
-                    || ack.message().seqno() <= receiver.state().sd().tombstone(ack.destination());
+                    || ack.message().seqno() <= receiver.state().sd().tombstone(ack.destination())
+                    || hasLeft(ack.destination(), receiver.id(), acks);
         }
     }
 
@@ -124,9 +127,18 @@ interface DeliveryInvariants {
             if (taken.isEmpty()
                     || taken.equals(host.before().receivedPacket())
                     || !taken.get().source().equals(source)) {
-                return after == before;
+                boolean discarded =
+                        source.role().equals("client")
+                                && !host.after().sd().receiveState().containsKey(source)
+                                && !host.after().sd().sendState().containsKey(source);
+                return after == before || discarded;
             }
             return after == before + 1 && taken.get().message().seqno() == after;
         }
+    }
+
+    /// Returns whether a client has ended its session, so that the host may discard its numbers.
+    private static boolean hasLeft(HostId client, HostId host, Packets<Ack> acks) {
+        return acks.all().contains(new Packet<>(client, host, new Ack(Ack.END_OF_SESSION)));
     }
 }

@@ -65,6 +65,11 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
 
     /// After an acknowledgement from this destination.
     SingleDelivery acknowledged(HostId destination, Ack ack) {
+        if (ack.seqno() == Ack.END_OF_SESSION) {
+            return new SingleDelivery(
+                    PersistentMaps.copyOf(receiveState).minus(destination),
+                    PersistentMaps.copyOf(sendState).minus(destination));
+        }
         return to(destination).numPacketsAcked() < ack.seqno()
                 ? with(destination, to(destination).acknowledged(ack.seqno()))
                 : this;

@@ -120,6 +120,11 @@ public final class Visitor implements Conversation<Frame> {
     }
 
     @Override
+    public Optional<Frame> farewell() {
+        return Optional.of(new Ack(Ack.END_OF_SESSION));
+    }
+
+    @Override
     public Heard<Frame> hear(HostId source, Frame frame) {
         return switch (frame) {
             case Ack ack -> {

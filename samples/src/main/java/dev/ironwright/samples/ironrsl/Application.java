@@ -2,6 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueRequest;
+import dev.ironwright.protocols.SessionTable;
 
 import java.util.Map;
 import java.util.Optional;
@@ -89,8 +90,23 @@ public enum Application {
         public Handled handle(String request) {
             try {
                 var applied = machine.apply(request);
+                if (applied == null || applied.next() == null || applied.answer() == null) {
+                    return new Handled(this, "failed: the state machine returned null");
+                }
                 return new Handled(new Custom(applied.next()), applied.answer());
-            } catch (RuntimeException e) {
+            } catch (OutOfMemoryError e) {
+                // A replica with more free memory may succeed, so continuing could diverge.
+                if (("" + e.getMessage()).matches("(Java heap|GC overhead|Metaspace).*")) throw e;
+                return new Handled(this, "failed: " + e.getClass().getName());
+            } catch (NullPointerException
+                    | ClassCastException
+                    | ArithmeticException
+                    | ArrayIndexOutOfBoundsException
+                    | ArrayStoreException
+                    | VirtualMachineError e) {
+                // The JIT compiler may drop these messages, but replicas must reply alike.
+                return new Handled(this, "failed: " + e.getClass().getName());
+            } catch (Throwable e) {
                 return new Handled(this, "failed: " + e);
             }
         }
@@ -121,6 +137,12 @@ public enum Application {
 
         @Override
         public Answered answer(Request request) {
+            if (request.seqno() >= SessionTable.FIRST_EVICTABLE) {
+                var sessions = app instanceof Sessions ? app : new Sessions(app, clients, Map.of());
+                var result = sessions.answer(request);
+                return new Answered(
+                        new Once(result.state(), clients, latest, earlier), result.reply());
+            }
             var newest = newestReply(request.client());
             if (newest.isPresent() && request.seqno() <= newest.get().seqno()) {
                 return new Answered(this, newest.get());
@@ -142,8 +164,53 @@ public enum Application {
 
         @Override
         public Optional<Reply> newestReply(HostId client) {
-            return Optional.ofNullable(latest.get(client))
+            return app.newestReply(client)
+                    .or(() -> Optional.ofNullable(latest.get(client)))
                     .or(() -> Optional.ofNullable(earlier.get(client)));
+        }
+    }
+
+    /// The part of [Once] for clients that can be told that their session was evicted.
+    ///
+    /// @param capacity the number of sessions that remain after an eviction
+    public record Sessions(State app, int capacity, Map<HostId, Reply> replies) implements State {
+
+        public Sessions {
+            replies = Persistent.copyOf(replies);
+        }
+
+        @Override
+        public Handled handle(String request) {
+            var inner = app.handle(request);
+            return new Handled(new Sessions(inner.state(), capacity, replies), inner.reply());
+        }
+
+        @Override
+        public Answered answer(Request request) {
+            if (request.seqno() < SessionTable.FIRST_EVICTABLE) return State.super.answer(request);
+            var client = request.client();
+            var known = replies.get(client);
+            if (known == null) {
+                var rejection = table(replies).rejection(client, request.seqno());
+                if (rejection.isPresent()) {
+                    return new Answered(this, new Reply(client, request.seqno(), rejection.get()));
+                }
+            } else if (request.seqno() <= known.seqno()) {
+                return new Answered(this, known);
+            }
+            var result = app.answer(request);
+            var next = Persistent.copyOf(replies).plus(client, result.reply());
+            if (known == null) next = next.minusAll(table(next).evictions());
+            return new Answered(new Sessions(result.state(), capacity, next), result.reply());
+        }
+
+        private SessionTable<Reply> table(Map<HostId, Reply> sessions) {
+            return new SessionTable<>(sessions, Reply::seqno, capacity);
+        }
+
+        @Override
+        public Optional<Reply> newestReply(HostId client) {
+            return Optional.ofNullable(replies.get(client));
         }
     }
 

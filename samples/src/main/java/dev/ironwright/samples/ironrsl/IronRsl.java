@@ -224,6 +224,8 @@ public final class IronRsl
                                 at -> Outcome.to(Replica.initial(at, bounds.parameters())))
                         .hosts(Client.class, bounds.clients(), _ -> Outcome.to(Client.initial()))
                         .clients(Client.class, MessageRequest.class, MessageReply.class)
+                        .requestLimit("maxRequestSize")
+                        .boundingSessions()
                         .ghost(Observer.of(bounds))
                         .over(Network.UNORDERED_DUPLICATING);
         var lively = bounds.fair() ? withLivenessAssumptions(setup) : setup;

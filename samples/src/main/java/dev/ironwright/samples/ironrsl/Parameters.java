@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// @param heartbeatPeriod how long a replica says nothing of itself
 /// @param maxIntegerVal slots, view numbers, times and numbers of requests end here
 /// @param cacheForgets whether a replica may evict cached replies, or not cache one
-/// @param maxRequestSize longer requests are ignored by replicas
+/// @param maxRequestSize longer requests are rejected by clients and ignored by replicas
 /// @param catchesUp whether a replica that misses votes asks for the state of one that is ahead
 /// @param catchUpPause how many heartbeat periods lie between two requests for the state of a replica,
 ///     which may be large and on its way

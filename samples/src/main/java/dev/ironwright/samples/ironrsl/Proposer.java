@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironrsl;
 import com.google.common.collect.ImmutableSortedMap;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
 
 import java.util.Comparator;
@@ -82,6 +83,11 @@ public record Proposer(
         for (var request : executed.requests()) {
             var client = request.client();
             long answered = app.newestReply(client).map(Reply::seqno).orElse(-1L);
+            if (app instanceof Application.Once
+                    && request.seqno() >= SessionTable.FIRST_EVICTABLE) {
+                // A rejection is not stored, so a retry must be decided again to receive it.
+                answered = Math.max(answered, request.seqno());
+            }
             if (left.getOrDefault(client, Long.MAX_VALUE) <= answered) {
                 left = left.minus(client);
             }

@@ -3,7 +3,9 @@ package dev.ironwright.samples.raftservice;
 import com.google.common.collect.ImmutableSortedSet;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.SessionTable;
 
+import java.util.List;
 import java.util.Set;
 
 /// An entry of the log.
@@ -41,5 +43,18 @@ public record Entry(long term, Content content) {
         return content instanceof Asked asked
                 && asked.client().equals(client)
                 && asked.number() == number;
+    }
+
+    /// Returns the leading entries, up to the one that reaches four million characters.
+    static List<Entry> fitting(List<Entry> entries) {
+        int count = 0;
+        for (long length = 0; count < entries.size() && length < 4_000_000; count++) {
+            // Requests of earlier releases do not count, so their journals replay unchanged.
+            if (entries.get(count).content() instanceof Execute execute
+                    && execute.number() >= SessionTable.FIRST_EVICTABLE) {
+                length += execute.text().length();
+            }
+        }
+        return count == entries.size() ? entries : entries.subList(0, count);
     }
 }

@@ -33,6 +33,8 @@ public final class RaftService
                         new Faults()
                                 .crashes(Server.class, bounds.crashes(), Server::crashed)
                                 .drops(bounds.drops()))
+                .handlingRetries()
+                .boundingSessions()
                 .over(Network.ORDERED);
     }
 

@@ -23,7 +23,7 @@ interface Replication {
                 self.term(),
                 index - 1,
                 log.termAt(index - 1),
-                log.after(index - 1).stream().limit(parameters.batchSize()).toList(),
+                Entry.fitting(log.after(index - 1).stream().limit(parameters.batchSize()).toList()),
                 self.commitIndex(),
                 round);
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 
 import org.pcollections.TreePMap;
@@ -27,22 +28,28 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
         return map instanceof TreePMap<K, V> shared ? shared : TreePMap.from(map);
     }
 
+    /// The number of sessions that remain after an eviction.
+    static final int SESSIONS = 10_000;
+
     static final Store EMPTY = new Store(0, Map.of(), Map.of());
 
     Optional<Session> session(HostId client) {
         return Optional.ofNullable(sessions.get(client));
     }
 
-    /// The answer to this request of the client, if it was applied and is the newest.
+    /// The answer to this request of the client, if it is the newest applied one or has expired.
     Optional<Reply> answer(HostId client, long number) {
         return session(client)
                 .filter(it -> it.number() == number)
-                .map(it -> new Reply(number, it.result()));
+                .map(Session::result)
+                .or(() -> table(sessions).rejection(client, number))
+                .map(result -> new Reply(number, result));
     }
 
-    /// Whether this request of the client was applied, or a newer one.
+    /// Whether this request of the client or a newer one was applied, or may have been.
     boolean hasApplied(HostId client, long number) {
-        return session(client).stream().anyMatch(it -> it.number() >= number);
+        return session(client).stream().anyMatch(it -> it.number() >= number)
+                || table(sessions).rejection(client, number).isPresent();
     }
 
     /// The store after the next entry. A request that was applied before changes nothing.
@@ -56,7 +63,12 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
                         ? Command.of(execute.text()).execute(values)
                         : new Command.Done(values, "done");
         var session = new Session(asked.number(), done.result());
-        return new Store(
-                applied + 1, done.values(), persistent(sessions).plus(asked.client(), session));
+        var next = persistent(sessions).plus(asked.client(), session);
+        if (next.size() > sessions.size()) next = next.minusAll(table(next).evictions());
+        return new Store(applied + 1, done.values(), next);
+    }
+
+    private static SessionTable<Session> table(Map<HostId, Session> sessions) {
+        return new SessionTable<>(sessions, Session::number, SESSIONS);
     }
 }

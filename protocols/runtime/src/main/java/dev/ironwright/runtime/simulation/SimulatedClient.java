@@ -3,6 +3,7 @@ package dev.ironwright.runtime.simulation;
 import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.SessionExpiredException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +28,17 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     private byte[] request = {};
     private long asked;
     private boolean waits;
+    private boolean expired;
+    private final boolean reusesName;
 
     SimulatedClient(
             HostName name,
             Supplier<ClientSession> sessions,
             Schedule schedule,
             SimulatedNetwork network,
-            Simulation.Clients plan) {
+            Simulation.Clients plan,
+            boolean reusesName) {
+        this.reusesName = reusesName;
         this.name = name;
         this.sessions = sessions;
         session = sessions.get();
@@ -58,14 +63,18 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     }
 
     boolean isDone() {
-        return history.size() == plan.requests();
+        return expired || history.size() == plan.requests();
+    }
+
+    boolean hasExpired() {
+        return expired;
     }
 
     void ask() {
         if (isDone()) {
             return;
         }
-        if (schedule.chance(ANOTHER)) {
+        if (schedule.chance(ANOTHER) && reusesName) {
             session = sessions.get();
             session.startAfter(schedule.steps());
         }
@@ -96,7 +105,17 @@ final class SimulatedClient implements SimulatedNetwork.Port {
 
     @Override
     public void received(HostName source, byte[] message) {
-        var heard = session.hear(source, message);
+        try {
+            if (!expired) {
+                handle(session.hear(source, message));
+            }
+        } catch (SessionExpiredException _) {
+            expired = true;
+            waits = false;
+        }
+    }
+
+    private void handle(ClientSession.Heard heard) {
         send(heard.next());
         if (waits && heard.answer().isPresent()) {
             waits = false;

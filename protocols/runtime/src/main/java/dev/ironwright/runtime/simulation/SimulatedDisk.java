@@ -231,4 +231,8 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void close() {}
+
+    long size() {
+        return files.values().stream().mapToLong(file -> file.bytes.length).sum();
+    }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     private static final long DOWN = 100;
+    private static final long DECADE = Duration.ofDays(3650).toMillis();
     private static final long SNAPSHOT_BYTES = 2000;
 
     private final HostSetup setup;
@@ -41,7 +43,8 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private @Nullable HostLoop loop;
     private @Nullable StepLog log;
     private long nextTurn = Long.MAX_VALUE;
-    private long clock = 1_700_000_000_000L;
+    private long clock = 1_800_000_000_000L;
+    private boolean wrongDecade;
     private long latest;
 
     /// Another number for each process.
@@ -105,7 +108,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         if (folder.isPresent()) {
             closeLog();
             log = StepLog.open(folder.get(), setup.code().protocol(), name());
-            opened.host().watch(log);
+            opened.watch(log);
         }
     }
 
@@ -158,7 +161,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void turn() {
         nextTurn = Long.MAX_VALUE;
         try {
-            long delay = loop().turn(clock + schedule.now());
+            long delay = loop().turn(clock + schedule.now() + (wrongDecade ? DECADE : 0));
             checkTime();
             turnAt(schedule.now() + Math.max(1, delay));
         } catch (HostStoppedException e) {
@@ -170,6 +173,9 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         long time = loop().time();
         if (time < latest) {
             throw new AssertionError("a host's time went back: host=%s".formatted(name()));
+        }
+        if (latest > 0 && time - latest > DECADE / 2) {
+            throw new AssertionError("a host followed a clock that is years ahead: host=" + name());
         }
         latest = time;
     }
@@ -197,6 +203,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     /// The clock of its system is set.
     void jump() {
         clock += schedule.random.nextLong(-3_600_000, 3_600_000);
+        wrongDecade = clock % 8 == 0;
     }
 
     /// The process dies at one of the next times that it uses its disk, or now.
@@ -285,10 +292,19 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     }
 
     @Override
+    public boolean isConnected(HostName client) {
+        return network.canReach(name(), client);
+    }
+
+    @Override
     public void flush() {}
 
     @Override
     public void wake() {
         turnAt(schedule.now());
+    }
+
+    long diskBytes() {
+        return disk.size();
     }
 }

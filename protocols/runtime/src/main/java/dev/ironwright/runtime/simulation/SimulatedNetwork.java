@@ -41,6 +41,7 @@ final class SimulatedNetwork {
     private final Map<HostName, Port> ports = new LinkedHashMap<>();
     private final Map<Way, Line> lines = new LinkedHashMap<>();
     private final Set<HostName> apart = new HashSet<>();
+    private Set<HostName> isolated = Set.of();
     private Faults faults;
 
     SimulatedNetwork(Schedule schedule, Faults faults, Predicate<HostName> isServer) {
@@ -66,8 +67,12 @@ final class SimulatedNetwork {
         return port != null && port.isUp();
     }
 
-    private boolean canReach(HostName a, HostName b) {
-        return isUp(a) && isUp(b) && apart.contains(a) == apart.contains(b);
+    boolean canReach(HostName a, HostName b) {
+        return isUp(a)
+                && isUp(b)
+                && apart.contains(a) == apart.contains(b)
+                && !isolated.contains(a)
+                && !isolated.contains(b);
     }
 
     /// Connects two servers as soon as that is possible.
@@ -121,6 +126,12 @@ final class SimulatedNetwork {
                 cut(way.from, way.to);
             }
         }
+    }
+
+    /// Cuts these hosts off from all others until the next call, regardless of [#heal].
+    void isolate(Set<HostName> hosts) {
+        isolated = Set.copyOf(hosts);
+        partition(Set.copyOf(apart));
     }
 
     /// From now on all goes well.

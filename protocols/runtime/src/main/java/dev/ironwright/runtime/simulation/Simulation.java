@@ -1,5 +1,6 @@
 package dev.ironwright.runtime.simulation;
 
+import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.Counters;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -81,7 +83,8 @@ public final class Simulation {
     }
 
     private void refused(String report) {
-        if (expectsForeignPeer && report.contains("another cluster")) {
+        if (report.startsWith("paused:")
+                || (expectsForeignPeer && report.contains("another cluster"))) {
             return;
         }
         throw new AssertionError(report);
@@ -92,10 +95,11 @@ public final class Simulation {
         var client =
                 new SimulatedClient(
                         name,
-                        () -> plan.code.session(name, plan.servers, plan.parameters),
+                        () -> ClientSession.open(plan.code, name, plan.servers, plan.parameters),
                         schedule,
                         network,
-                        plan.clients);
+                        plan.clients,
+                        !plan.code.expiresSessions());
         clients.add(client);
         network.add(client);
     }
@@ -153,6 +157,31 @@ public final class Simulation {
             }
             schedule.step();
         }
+    }
+
+    /// Schedules an outage of servers or clients. Call it before [#run].
+    ///
+    /// @param start the simulated time in milliseconds at which they become unreachable
+    /// @param end the time at which they return
+    public void isolate(Set<HostName> names, long start, long end) {
+        schedule.after(start, () -> network.isolate(names));
+        schedule.after(end, () -> network.isolate(Set.of()));
+    }
+
+    /// Returns the simulated time in milliseconds.
+    public long now() {
+        return schedule.now();
+    }
+
+    /// Returns the size of the largest data directory, which includes the queues for peers.
+    public long diskBytes() {
+        return hosts.stream().mapToLong(SimulatedHost::diskBytes).max().orElse(0);
+    }
+
+    /// Returns the number of clients that stopped because their sessions expired. The last request
+    /// of each is missing from [#history], and may have been executed.
+    public long expiredClients() {
+        return clients.stream().filter(SimulatedClient::hasExpired).count();
     }
 
     private void begin() {

@@ -31,6 +31,7 @@ final class RuntimeFiles {
                     "ByteReader",
                     "ByteStrings",
                     "KeyValueRequest",
+                    "SessionTable",
                     "MalformedMessageException",
                     "SeededChoice",
                     "AbstractHost",

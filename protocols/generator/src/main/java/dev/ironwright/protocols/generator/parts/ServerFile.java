@@ -63,6 +63,7 @@ record ServerFile(
         members.add(ParameterMethods.text(layout.model().model().bounds()));
         Optional.ofNullable(layout.model().model().type().getAnnotation(KeyValueService.class))
                 .ifPresent(service -> members.add(keyValues(service)));
+        members.addAll(new ClientFacts(instance.setup(), settable()).methods());
         members.add(hosts());
         members.add(bounds());
         members.add(session());
@@ -182,7 +183,7 @@ record ServerFile(
                         servers().stream()
                                 .map(role -> "\"" + id(role) + "\"")
                                 .collect(Collectors.joining(", ")),
-                        !isReliable,
+                        !isReliable || instance.setup().handlesRetries(),
                         network == Network.ORDERED || network == Network.ORDERED_LOSSY);
     }
 
@@ -348,10 +349,12 @@ record ServerFile(
                 """
                 var servers = hosts.stream().map(@Server@::id).toList();
                     return new @ConversationSession@<>(
-                            new @Conversation@(id(self), servers), @Codec@::encode, @Codec@::decode);\
+                            new @Conversation@(id(self), servers),
+                        message -> @Codec@.encode(@Root@.class.cast(message)), @Codec@::decode);\
                 """
                         .replace("@Server@", name(layout))
                         .replace("@ConversationSession@", types.runtime("ConversationSession"))
+                        .replace("@Root@", messages.root())
                         .replace("@Conversation@", programs.conversation().getSimpleName())
                         .replace("@Codec@", CodecFile.name(layout)));
     }

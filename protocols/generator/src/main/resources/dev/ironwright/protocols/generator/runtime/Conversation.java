@@ -19,6 +19,13 @@ public interface Conversation<M extends Message> {
     /// A host says something.
     Heard<M> hear(HostId source, M message);
 
+    /// Returns the message that lets a server discard its state for this client. The runtime
+    /// delivers it when the session ends or expires, and delivers nothing from the client after it.
+    /// It must not depend on earlier requests, and every server role must receive it.
+    default Optional<M> farewell() {
+        return Optional.empty();
+    }
+
     /// What was heard.
     ///
     /// @param packets what to send because of it

@@ -40,6 +40,11 @@ public record ConversationSession<M extends Message>(
         }
     }
 
+    @Override
+    public java.util.Optional<byte[]> farewell() {
+        return conversation.farewell().map(encoder);
+    }
+
     private List<Host.Sent> sent(List<Packet<M>> packets) {
         return packets.stream()
                 .map(packet -> {

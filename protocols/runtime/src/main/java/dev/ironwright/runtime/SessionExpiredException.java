@@ -1,0 +1,23 @@
+package dev.ironwright.runtime;
+
+/// The servers have discarded the session of a request, which was executed once or not at all.
+///
+/// The [Client] stays usable, and opens a new session for its next request.
+public final class SessionExpiredException extends IllegalStateException {
+
+    private static final long serialVersionUID = 1;
+
+    private final long floor;
+
+    SessionExpiredException(HostName server, long floor) {
+        super(
+                "the session has expired at %s. Check whether the request was executed before repeating it"
+                        .formatted(server));
+        this.floor = floor;
+    }
+
+    /// Returns a number that the requests of new sessions must exceed.
+    long floor() {
+        return floor;
+    }
+}

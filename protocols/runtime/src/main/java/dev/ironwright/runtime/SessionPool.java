@@ -1,0 +1,184 @@
+package dev.ironwright.runtime;
+
+import dev.ironwright.runtime.Conversation.Question;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Deque;
+
+/// The sessions of a client that share one range of names and one connection to each server.
+///
+/// A name is never reused: a model's client sends no request while another is outstanding.
+final class SessionPool implements ServerConnections.Listener {
+
+    /// A session makes fewer requests a millisecond than this power of two.
+    private static final int NUMBERS_PER_MILLI_BITS = 12;
+
+    private final HostCode code;
+    private final ClusterConfiguration configuration;
+    private final ServerConnections connections;
+    private final Runnable onAvailable;
+
+    /// Indexed by session number; null once the session has ended.
+    private final List<@Nullable Conversation> conversations = new ArrayList<>();
+
+    /// The most recently used session, which is last, is the most likely to know the leader.
+    private final Deque<Conversation> free = new ArrayDeque<>();
+
+    private @Nullable ClientSession abandoned;
+    private int open;
+
+    /// Added to the clock's request numbers after a server has rejected them as too old.
+    private long correction;
+
+    /// @param onAvailable called when another request may be able to start
+    SessionPool(
+            HostCode code,
+            ClusterConfiguration configuration,
+            ServerConnections connections,
+            Runnable onAvailable) {
+        this.code = code;
+        this.configuration = configuration;
+        this.connections = connections;
+        this.onAvailable = onAvailable;
+    }
+
+    ServerConnections connections() {
+        return connections;
+    }
+
+    int inFlight() {
+        return open - free.size();
+    }
+
+    boolean isExhausted() {
+        return free.isEmpty() && conversations.size() == connections.sessions();
+    }
+
+    /// Starts a request. The pool must not be exhausted.
+    void ask(Question question) {
+        var conversation = free.isEmpty() ? openSession() : free.removeLast();
+        if (code.boundsSessions()) {
+            // An idle session may have been evicted. A recent number is admitted again.
+            conversation.renumber(firstNumber(), 1000L << NUMBERS_PER_MILLI_BITS);
+        }
+        if (!conversation.ask(question, System.nanoTime())) {
+            free.add(conversation);
+        }
+    }
+
+    private long firstNumber() {
+        return (System.currentTimeMillis() << NUMBERS_PER_MILLI_BITS) + correction;
+    }
+
+    private Conversation openSession() {
+        var name = connections.session(conversations.size());
+        var session =
+                ClientSession.open(code, name, configuration.servers(), configuration.parameters());
+        session.startAfter(firstNumber());
+        if (abandoned != null) {
+            session.replace(abandoned);
+            abandoned = null;
+        }
+        var conversation =
+                new Conversation(
+                        session, sent -> connections.send(name, sent.to(), sent.message()));
+        conversations.add(conversation);
+        open++;
+        return conversation;
+    }
+
+    /// Returns a copy, since a request's callback may open further sessions.
+    private List<Conversation> live() {
+        return conversations.stream().filter(Objects::nonNull).toList();
+    }
+
+    Optional<HostName> leader() {
+        return live().stream().flatMap(each -> each.leader().stream()).findFirst();
+    }
+
+    /// Retransmits late requests and ends the sessions of abandoned ones.
+    void tick(long now) {
+        for (var conversation : live()) {
+            if (conversation.isAbandoned()) {
+                abandoned = conversation.session();
+                end(conversation);
+            } else {
+                conversation.tick(now);
+            }
+        }
+    }
+
+    private void end(Conversation conversation) {
+        int number = conversations.indexOf(conversation);
+        conversations.set(number, null);
+        free.remove(conversation);
+        open--;
+        if (code.expiresSessions()) {
+            for (var server : conversation.contacted()) {
+                connections.send(connections.session(number), server, SessionEnvelope.END.bytes());
+            }
+        }
+    }
+
+    void close() {
+        var ended = live();
+        ended.forEach(this::end);
+        ended.forEach(each -> each.fail(new IllegalStateException("the client is closed")));
+        connections.retire();
+    }
+
+    @Override
+    public void connected(HostName server) {
+        if (code.expiresSessions()) {
+            // They may have expired, which would fail their next requests.
+            free.stream()
+                    .filter(each -> each.contacted().contains(server))
+                    .toList()
+                    .forEach(this::end);
+        }
+        live().forEach(conversation -> conversation.connected(server));
+        onAvailable.run();
+    }
+
+    @Override
+    public void disconnected(HostName server) {
+        long now = System.nanoTime();
+        live().forEach(conversation -> conversation.disconnected(server, now));
+    }
+
+    @Override
+    public boolean received(HostName server, HostName session, byte[] message) {
+        int number = connections.number(session);
+        var conversation = number < conversations.size() ? conversations.get(number) : null;
+        if (conversation == null) {
+            // Late replies must not silence a server that other sessions depend on.
+            return number < conversations.size();
+        }
+        try {
+            return hear(conversation, server, message);
+        } catch (SessionExpiredException e) {
+            correction += Math.max(0, e.floor() - firstNumber());
+            end(conversation);
+            conversation.fail(e);
+            onAvailable.run();
+            return true;
+        }
+    }
+
+    private boolean hear(Conversation conversation, HostName server, byte[] message) {
+        var answer = conversation.hear(server, message);
+        if (answer != null) {
+            free.add(conversation);
+            onAvailable.run();
+            answer.run();
+        }
+        return (answer != null && !conversation.isRedundant(server))
+                || !conversation.takesFirstAnswer();
+    }
+}
