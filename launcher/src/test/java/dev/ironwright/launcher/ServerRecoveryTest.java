@@ -233,7 +233,7 @@ class ServerRecoveryTest {
                         LEDGER.replace(
                                 "var last =",
                                 "if (self.top().height() > 0) throw new AssertionError(); var last"
-                                    + " ="));
+                                        + " ="));
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of());
             cluster.ask("x");
@@ -242,6 +242,20 @@ class ServerRecoveryTest {
         }
         try (var snapshots = Files.newDirectoryStream(folder.resolve("keeper0"), "snapshot-*")) {
             assertFalse(snapshots.iterator().hasNext());
+        }
+    }
+
+    @Test
+    void singleRaftServerAnswersReadsAfterATimeoutChange() throws IOException {
+        var code = GeneratedSamples.code("raft-service");
+        try (var cluster = new SteppedCluster(folder, code, 1)) {
+            cluster.start(code, Map.of("members", "1"));
+            cluster.ask("put a 1");
+            cluster.stop();
+            cluster.start(code, Map.of("members", "1", "electionTimeout", "2000"));
+            assertEquals("1", cluster.ask("get a"));
+            cluster.ask("put a 2");
+            assertEquals("2", cluster.ask("get a"));
         }
     }
 

@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +51,7 @@ final class Endpoint implements AutoCloseable {
     private final EventLoop loop;
     private final boolean ownsThread;
     private final Optional<Tls> tls;
+    private final List<Channel> listeners = new ArrayList<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable EventLoopGroup io;
     private final Map<Closing, Long> closings = new EnumMap<>(Closing.class);
@@ -131,6 +134,7 @@ final class Endpoint implements AutoCloseable {
                         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
                         .childHandler(handler(opening, Tls::accept))
                         .bind(address);
+        listeners.add(bound.channel());
         return (InetSocketAddress) bound(address, "listen", bound).localAddress();
     }
 
@@ -223,6 +227,12 @@ final class Endpoint implements AutoCloseable {
     @Override
     public void close() {
         if (ownsThread) {
+            // Netty logs a stack trace for a connection that is accepted during the shutdown.
+            for (var listener : listeners) {
+                if (listener.isOpen()) {
+                    var _ = listener.close().awaitUninterruptibly();
+                }
+            }
             if (io != null) {
                 var _ = shutDown(io).awaitUninterruptibly();
             }

@@ -72,7 +72,10 @@ final class Leading {
         for (var read : leader.reads()) {
             if (read.round() > round) {
                 waiting.add(read);
-            } else {
+            }
+            // Without peers, no response to the round will come. The read stays recorded,
+            // because stored journals contain the round that it starts.
+            if (read.round() <= round || leader.others().isEmpty()) {
                 var value = Command.ofRead(read.key()).execute(self.store().values()).result();
                 all.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));
             }
