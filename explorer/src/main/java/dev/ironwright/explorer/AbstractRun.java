@@ -4,12 +4,14 @@ import dev.ironwright.protocols.Action;
 
 import java.util.List;
 
-/// The specification's behaviour beside a trace that refines it up to the last state.
+/// The specification's side of a refinement counterexample, which matches the protocol's trace
+/// until the last step.
 ///
-/// @param states what each state of the trace stands for; as many as the trace has
-/// @param steps what the specification does with each step of the trace but the last: its actions in
-///     order, none when the step is a stutter to it
-/// @param nearest what it could have done instead at last, nearest first; only some of it
+/// @param states the abstraction of each state in the trace
+/// @param steps the specification actions that match each step except the last; empty for a
+///   stuttering step
+/// @param nearest the closest alternatives that the specification allows for the last step,
+///   best first
 public record AbstractRun(List<Object> states, List<List<Action<?>>> steps, List<Attempt> nearest) {
 
     public AbstractRun {
@@ -18,10 +20,12 @@ public record AbstractRun(List<Object> states, List<List<Action<?>>> steps, List
         nearest = List.copyOf(nearest);
     }
 
-    /// Something that the specification can do, and how it differs from what was done.
+    /// A step that the specification allows, and how its result differs from the protocol's
+    /// abstract state.
     ///
-    /// @param actions its actions; none for doing nothing, and for beginning
-    /// @param differences one at least
+    /// @param actions the specification's actions; empty for a stuttering step or an initial
+    ///   state
+    /// @param differences the differing fields; never empty
     public record Attempt(List<Action<?>> actions, Object after, List<Difference> differences) {
 
         public Attempt {
@@ -30,12 +34,13 @@ public record AbstractRun(List<Object> states, List<List<Action<?>>> steps, List
         }
     }
 
-    /// A field that is another than the specification allows.
+    /// A field of the abstract state whose value differs from the one that the specification
+    /// allows.
     ///
-    /// @param field its path, such as `table.size`; empty when the whole state differs
+    /// @param field the field's path, such as `table.size`; empty if the whole state differs
     public record Difference(String field, String allowed, String found) {}
 
-    /// True when already the initial state of the trace stands for none of the specification's.
+    /// Returns true if the trace's initial state maps to no initial state of the specification.
     public boolean beginsWrong() {
         return states.size() == 1;
     }

@@ -4,14 +4,14 @@ import dev.ironwright.explorer.Storage.Identity;
 
 import java.time.Duration;
 
-/// Search statistics: what an exploration counted, as TLC counts it.
+/// Search statistics, counted as in the TLC model checker.
 ///
-/// @param distinct states, the initial ones included
-/// @param generated initial states and every enabled action instance and outcome
-/// @param depth levels, the initial one being 1
-/// @param queued states found and not yet expanded
-/// @param cells how often a step of the model was run to fill the tables
-/// @param identity how states were told apart
+/// @param distinct the number of distinct states, including initial states
+/// @param generated the number of initial states and successors, including duplicates
+/// @param depth the number of levels; initial states are at level 1
+/// @param queued the number of states found but not yet expanded
+/// @param cells the number of action evaluations cached in the transition tables
+/// @param identity whether states were compared by fingerprint or exactly
 public record Census(
         long distinct,
         long generated,
@@ -22,7 +22,7 @@ public record Census(
         Identity identity,
         Footprint footprint) {
 
-    /// A count of states told apart by fingerprints.
+    /// Creates statistics for a search that uses fingerprints.
     public Census(
             long distinct, long generated, int depth, long queued, long cells, Duration elapsed) {
         this(
@@ -36,14 +36,13 @@ public record Census(
                 Footprint.NONE);
     }
 
-    /// States generated per second.
+    /// Returns the number of states generated per second.
     public double rate() {
         return generated / Math.max(1e-3, elapsed.toNanos() / 1e9);
     }
 
-    /// The probability that two of the states had the same 64-bit fingerprint, so that one of them
-    /// was missed: the birthday bound n(n-1)/2 · 2^-64, which takes fingerprints for random words.
-    /// It is 0 where states are told apart by all that they hold.
+    /// Estimates the probability that a fingerprint collision hid a state, using the birthday
+    /// bound n(n-1)/2 · 2^-64 for uniformly random fingerprints. Returns 0 for an exact search.
     public double collisionProbability() {
         return identity == Identity.EXACT ? 0 : byBirthdays();
     }

@@ -1,6 +1,6 @@
 package dev.ironwright.explorer;
 
-/// A checkpoint cannot be written here, or the search cannot go on from it; the message says why.
+/// Thrown when a checkpoint cannot be written or resumed.
 public final class CheckpointException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -22,7 +22,7 @@ public final class CheckpointException extends RuntimeException {
         this.changed = changed;
     }
 
-    /// Something else was searched, or the model has changed since.
+    /// Returns an exception for a checkpoint of a different or modified model.
     public static CheckpointException ofChange(String why) {
         return new CheckpointException(true, why);
     }
@@ -34,7 +34,7 @@ public final class CheckpointException extends RuntimeException {
                         .formatted(difference));
     }
 
-    /// True when what is to be searched is not what the checkpoint is of.
+    /// Returns true if the checkpoint does not match the current model or options.
     public boolean isOfChange() {
         return changed;
     }

@@ -4,23 +4,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Where and how often a search is saved, so that it can be resumed.
+/// Specifies where and how often a search writes checkpoints, from which it can be resumed.
 ///
-/// @param folder a folder of its own
-/// @param every how long the search runs between two
-/// @param origin whether it begins here or goes on
-/// @param request what was asked for, kept for whoever resumes it
+/// @param folder a folder reserved for this search
+/// @param every the interval between checkpoints
+/// @param origin whether to start a new search or resume one
+/// @param request the command-line arguments, stored for use on resume
 public record Checkpoints(Path folder, Duration every, Origin origin, List<String> request) {
 
     public Checkpoints {
         request = List.copyOf(request);
     }
 
-    /// Where a search begins.
+    /// Specifies whether a search starts from the initial states or resumes from a checkpoint.
     public enum Origin {
-        /// In the initial states; there is no checkpoint yet.
+        /// Starts from the initial states. The folder must not contain a checkpoint.
         ANEW,
-        /// Where the checkpoint left off.
+        /// Resumes from the checkpoint in the folder.
         SAVED
     }
 }

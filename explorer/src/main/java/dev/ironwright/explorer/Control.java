@@ -24,7 +24,7 @@ public final class Control {
         }
     }
 
-    /// Ends the exploration soon, with an honest verdict about what was explored.
+    /// Requests that the search stop. Its verdict then covers only the states explored so far.
     public void stop() {
         stopped = true;
         resume();
@@ -38,7 +38,7 @@ public final class Control {
         return stopped;
     }
 
-    /// Waits while paused; true when the exploration should go on.
+    /// Blocks while the search is paused. Returns false if it has been stopped.
     public boolean proceed() {
         if (paused) {
             waitForResume();

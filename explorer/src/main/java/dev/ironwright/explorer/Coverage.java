@@ -3,7 +3,7 @@ package dev.ironwright.explorer;
 import java.util.List;
 import java.util.Map;
 
-/// What of the model was exercised.
+/// Reports how often a search exercised each action and claim of the model.
 public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims) {
 
     public Coverage {
@@ -11,30 +11,31 @@ public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims)
         claims = List.copyOf(claims);
     }
 
-    /// How often an action could happen.
+    /// Reports how often one action was enabled or disabled during a search.
     ///
-    /// @param enabled steps of this action that were generated, over all parameters and outcomes
-    /// @param fresh how many of those led to a state not seen before
-    /// @param skipped how often each reason was given, over all expanded states
+    /// @param enabled the number of transitions generated, over all parameters and outcomes
+    /// @param fresh the number of those transitions that reached a new state
+    /// @param skipped how often the action was disabled, by reason
     public record ActionCoverage(
             String action, long enabled, long fresh, Map<String, Long> skipped) {}
 
-    /// How often a claim was asked.
+    /// Reports how often one claim was evaluated, to reveal claims that hold vacuously.
     ///
-    /// @param tuples distinct tuples for which the claim was evaluated; 0 means that it says nothing
-    /// @param premises for a claim in parts that says "if this, then that": how often each premise
-    ///     was true; 0 means that this part says nothing
+    /// @param tuples the number of distinct argument tuples evaluated; 0 means that the claim
+    ///   is vacuous
+    /// @param premises how often the premise of each implication was true; 0 means that the
+    ///   implication is vacuous
     /// @param hiddenCopies true if equal packets were in flight that a `Packets` component of
-    ///     the claim lists once
+    ///   the claim lists only once
     public record ClaimCoverage(
             String claim, long tuples, Map<String, Long> premises, boolean hiddenCopies) {
 
-        /// A claim from which no copy of a packet was hidden.
+        /// Creates coverage with `hiddenCopies` set to false.
         public ClaimCoverage(String claim, long tuples, Map<String, Long> premises) {
             this(claim, tuples, premises, false);
         }
 
-        /// A claim without premises.
+        /// Creates coverage for a claim without premises.
         public ClaimCoverage(String claim, long tuples) {
             this(claim, tuples, Map.of());
         }

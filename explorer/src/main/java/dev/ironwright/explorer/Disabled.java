@@ -6,10 +6,10 @@ import dev.ironwright.protocols.Packet;
 
 import java.util.Optional;
 
-/// An action that cannot happen in a state, and why.
+/// An action that is disabled in a state, with the reason.
 ///
-/// @param host the host that would act; empty for an action over the shared variables alone
-/// @param packet the packet that it would receive, when it receives one
-/// @param reason what the step gave with `skip`, or that there is no packet to receive
+/// @param host the acting host; empty for an action on shared variables only
+/// @param packet the packet that the action would receive, if any
+/// @param reason the text passed to `skip`, or another cause such as a missing packet
 public record Disabled(
         Optional<HostId> host, Action<?> action, Optional<Packet<?>> packet, String reason) {}

@@ -5,17 +5,15 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The boundary of a search: what the model's constraints left out, and clocks that had shown their
-/// last tick. What holds, holds within this edge.
+/// Describes where state constraints and the clock bound truncated the state space. A verdict
+/// applies only within this boundary.
 ///
-/// @param leftOut the constraints that left something out
-/// @param beyond the constraints that are false at the end of the counterexample: it shows a state that
-///     they leave out
-/// @param stopped distinct states from which nothing happens only because clocks have shown their last
-///     tick
+/// @param leftOut the constraints that pruned at least one state
+/// @param beyond the constraints that are false in the last state of the counterexample
+/// @param stopped the number of distinct states that are blocked only by the clock bound
 public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
 
-    /// Nothing was left out.
+    /// Indicates that the state space was not truncated.
     public static final Edge NONE = new Edge(List.of(), List.of(), 0);
 
     public Edge {
@@ -23,37 +21,37 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
         beyond = List.copyOf(beyond);
     }
 
-    /// What that means for a verdict, as sentences; empty when nothing ended there.
+    /// Describes the boundary in sentences, or returns an empty string if there is none.
     public String words() {
         var sentences = new ArrayList<String>();
         if (!leftOut.isEmpty()) {
             var each = leftOut.stream().map(LeftOut::words).collect(joining(", "));
             sentences.add(
-                    "Left out: %s. Claims were asked of these states, but what follows them was not"
+                    ("Pruned: %s. Claims were checked in these states, but their" + " successors were not")
                                     .formatted(each)
                             + " explored.");
         }
         if (stopped > 0) {
             sentences.add(
-                    "In %,d %s everything waits for clocks that have shown their last tick: no deadlock."
+                    ("In %,d %s, progress stops only because the clocks reached their" + " last tick. This is not a deadlock.")
                             .formatted(stopped, stopped == 1 ? "state" : "states"));
         }
         return String.join(" ", sentences);
     }
 
-    /// Where a violation lies beyond these constraints, to go after “after 3 steps”; empty when there are
-    /// none.
+    /// Returns a clause to follow "after 3 steps" for a violation in a pruned state, or an
+    /// empty string if `constraints` is empty.
     public static String beyond(List<String> constraints) {
         return constraints.isEmpty()
                 ? ""
-                : ", in a state that the constraint %s leaves out"
+                : ", in a state pruned by the constraint %s"
                         .formatted(String.join(" and the constraint ", constraints));
     }
 
-    /// What a constraint left out.
+    /// The number of states that one constraint pruned from the search.
     ///
-    /// @param states the distinct states that were reached and break it; what follows them is not known
-    /// @param atLeast true when there may be more, because the search was brought back
+    /// @param states the number of distinct reached states that violate the constraint
+    /// @param atLeast true if the count is a lower bound, because the search was resumed
     public record LeftOut(String constraint, long states, boolean atLeast) {
 
         private String words() {

@@ -1,18 +1,18 @@
 package dev.ironwright.explorer;
 
-/// What a search takes of the machine, in bytes.
+/// The memory and disk usage of a search, in bytes.
 ///
-/// @param set of memory outside the heap, for the set of states that were found
-/// @param tree of heap, for the parts of states where they are told apart by all that they hold
-/// @param queue of heap, for states that wait to be expanded and how states were reached
-/// @param heap of heap in all: the queue, the tables, and what is not collected yet
-/// @param disk of disk, for what memory has no room for and for checkpoints
+/// @param set off-heap memory of the visited set
+/// @param tree heap memory of the compressed states in an exact search
+/// @param queue heap memory of unexpanded states and predecessor links
+/// @param heap total heap usage, including uncollected garbage
+/// @param disk disk space of spilled states and checkpoints
 public record Footprint(long set, long tree, long queue, long heap, long disk) {
 
-    /// Nothing.
+    /// Zero usage.
     public static final Footprint NONE = new Footprint(0, 0, 0, 0, 0);
 
-    /// The memory in all.
+    /// Returns the sum of heap and off-heap memory.
     public long memory() {
         return set + heap;
     }

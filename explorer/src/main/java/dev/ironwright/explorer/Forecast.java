@@ -3,29 +3,29 @@ package dev.ironwright.explorer;
 import java.util.List;
 import java.util.Optional;
 
-/// An estimate of the size of the state space, from the levels found so far.
+/// An estimate of the size of the state space, extrapolated from the breadth-first levels
+/// explored so far.
 ///
-/// The levels of a protocol within bounds swell and then dwindle: from one level to the next the
-/// logarithm of the growth falls. The straight line through the latest growths is followed down to a
-/// level of less than one state. How far that may be off was measured on protocols whose size is
-/// known, see docs/decisions/0018: in nine cases of ten the size lay in the interval, which is wide
-/// where the line is followed far.
+/// Level sizes typically rise and then fall. The estimate fits a line to the logarithm of the
+/// recent growth rates, and follows it until a level has less than one state. The interval
+/// contained the true size in 90% of measurements on known protocols (see docs/decisions/0018),
+/// and widens with the length of the extrapolation.
 ///
-/// @param states the estimate; infinite when the levels show no sign of an end
-/// @param low in nine cases of ten there are at least as many
-/// @param high and at most as many
-/// @param share how much of the estimate was found
-/// @param growing the fields, such as `Worker.sent`, that grow without end and are why there is none
+/// @param states the estimate; infinite if the extrapolation does not converge
+/// @param low the lower end of the interval
+/// @param high the upper end of the interval
+/// @param share the fraction of the estimated states found so far
+/// @param growing the fields, such as `Worker.sent`, that grow without bound
 public record Forecast(double states, double low, double high, double share, List<String> growing) {
 
-    /// How many growths the line is laid through, at most.
+    /// The maximum number of growth rates in the fit.
     private static final int LATEST = 6;
 
     private static final int LEAST_LEVELS = 6;
     private static final int FURTHEST = 100_000;
     private static final double BEYOND = 1e18;
 
-    /// The width of the interval as it was measured.
+    /// The empirically calibrated width of the interval.
     private static final double WIDTH = 0.82;
 
     private static final double LEAST_WIDTH = 0.6;
@@ -34,18 +34,19 @@ public record Forecast(double states, double low, double high, double share, Lis
         growing = List.copyOf(growing);
     }
 
-    /// One that names no field.
+    /// Creates an estimate without unbounded fields.
     public Forecast(double states, double low, double high, double share) {
         this(states, low, high, share, List.of());
     }
 
-    /// Of a space that has no end because these fields grow.
+    /// Returns the estimate for a state space that is infinite because the given fields are
+    /// unbounded.
     public static Forecast endless(long found, List<String> growing) {
         return new Forecast(
                 Double.POSITIVE_INFINITY, (double) found, Double.POSITIVE_INFINITY, 0, growing);
     }
 
-    /// An estimate from how many states there are up to each level.
+    /// Estimates the size from the cumulative number of states at each level.
     public static Optional<Forecast> ofTotals(List<Long> totals) {
         var levels = new long[totals.size()];
         for (int i = 0; i < levels.length; i++) {
@@ -54,7 +55,8 @@ public record Forecast(double states, double low, double high, double share, Lis
         return of(levels);
     }
 
-    /// An estimate from the sizes of all levels but one that is still being filled.
+    /// Estimates the size from the sizes of the complete levels. Returns empty if there are
+    /// fewer than six.
     public static Optional<Forecast> of(long[] levels) {
         if (levels.length < LEAST_LEVELS) {
             return Optional.empty();
@@ -72,16 +74,16 @@ public record Forecast(double states, double low, double high, double share, Lis
                 new Forecast(states, Math.max(found, states / off), states * off, found / states));
     }
 
-    /// Why there is no end, as a clause, where that is known.
+    /// Returns a clause that explains why the state space is infinite, if the cause is known.
     public Optional<String> whyEndless() {
         return growing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "there is no end, since nothing bounds %s; a guard or a Constraint would"
+                        ("the state space is infinite because nothing bounds %s; add a" + " guard or a Constraint")
                                 .formatted(String.join(" and ", growing)));
     }
 
-    /// The same when so many were found already, of a level that is not yet full, too.
+    /// Returns this estimate raised to at least the number of states already found.
     public Forecast atLeast(long found) {
         double most = Math.max(states, (double) found);
         return new Forecast(

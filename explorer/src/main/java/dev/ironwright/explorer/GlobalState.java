@@ -7,14 +7,14 @@ import dev.ironwright.protocols.Packet;
 import java.util.List;
 import java.util.Optional;
 
-/// A state of the whole system, as values.
+/// A state of the whole system: all hosts, the network and any global variables.
 ///
-/// @param hosts every host with its state, in the order of the setup
-/// @param network the packets in the network: once each where it keeps everything, as often as they
-///     are in flight where delivery consumes, and in order per pair of hosts where it keeps order
-/// @param shared the shared variables, when there are any
-/// @param ghost the ghost variables, when there are any
-/// @param environment what has happened to the hosts, where the model has faults or clocks
+/// @param hosts each host with its state, in setup order
+/// @param network the packets in flight: each listed once on a duplicating network, otherwise
+///   once per copy, and in send order per channel on an ordered network
+/// @param shared the shared variables, if any
+/// @param ghost the ghost variables, if any
+/// @param environment the fault and clock state, if the model has faults or clocks
 public record GlobalState(
         List<At<?>> hosts,
         List<Packet<?>> network,
@@ -27,7 +27,7 @@ public record GlobalState(
         network = List.copyOf(network);
     }
 
-    /// A state of a system in which nothing goes wrong.
+    /// Creates a state of a model without faults or clocks.
     public GlobalState(
             List<At<?>> hosts,
             List<Packet<?>> network,

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A list that never changes, and of which a longer one is made without a copy.
+/// An immutable list with amortized constant-time append.
 ///
-/// Lists that grew from each other share an array, of which each sees its own beginning. The first to
-/// be made longer takes the next place; others that go on differently are copied.
+/// Lists derived from one another are prefixes of a shared array. The first append to a list
+/// claims the next array element, and any other append to that list copies the array.
 final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
 
     private final Object[] elements;

@@ -2,7 +2,8 @@ package dev.ironwright.explorer;
 
 import dev.ironwright.protocols.HostId;
 
-/// A host that crashes, by its states.
+/// The effect of a crash on the state of a host.
 ///
-/// @param survivor the state in which it restarts
+/// @param before the state before the crash
+/// @param survivor the state in which the host restarts
 public record HostCrash(HostId host, Object before, Object survivor) {}

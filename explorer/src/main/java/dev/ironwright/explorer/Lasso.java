@@ -2,35 +2,36 @@ package dev.ironwright.explorer;
 
 import java.util.List;
 
-/// A counterexample to a liveness claim: a stem, and a loop that is repeated for ever.
+/// A liveness counterexample: a finite prefix followed by a loop that repeats forever.
 ///
-/// @param trace the stem and once round the loop: its last state is the one at `loop`
-/// @param loop the place, from 0, of the state in which the loop begins; when that is the last
-///     state of the trace, nothing happens any more
-/// @param duties each fairness condition, and how the loop meets it
+/// @param trace the prefix and one iteration of the loop; its last state equals the state at
+///   index `loop`
+/// @param loop the zero-based index of the loop's first state; if it is the last index, the
+///   system stutters forever
+/// @param duties how the loop satisfies each fairness condition
 public record Lasso(Trace trace, int loop, List<Duty> duties) {
 
     public Lasso {
         duties = List.copyOf(duties);
         if (loop < 0 || loop >= trace.length()) {
             throw new IllegalArgumentException(
-                    "a loop begins in a state of the trace: loop=%d states=%d"
+                    "loop index %d is outside the trace of %d states"
                             .formatted(loop, trace.length()));
         }
     }
 
-    /// A fairness condition that the loop meets.
+    /// Evidence that the loop of a liveness counterexample satisfies a fairness condition.
     ///
-    /// @param condition such as `weakly fair Take1 of philosopher0`
-    /// @param state the place of a state of the loop: that to which the step leads, or where
-    ///     it is not enabled or changes nothing
+    /// @param condition a description, such as `weakly fair Take1 of philosopher0`
+    /// @param state the index of the loop state that the action leads to, or in which it is
+    ///   disabled or has no effect
     public record Duty(String condition, Met how, int state) {}
 
-    /// How a loop meets a fairness condition.
+    /// The reason why the loop of a liveness counterexample satisfies a fairness condition.
     public enum Met {
         /// A step of the loop takes the action.
         TAKEN,
-        /// The action is not enabled in a state of the loop; so it does not stay enabled.
+        /// The action is disabled in some state of the loop, so it is not continuously enabled.
         DISABLED,
         /// The action is enabled in no state of the loop.
         NEVER_ENABLED,
@@ -39,7 +40,7 @@ public record Lasso(Trace trace, int loop, List<Duty> duties) {
         CHANGES_NOTHING
     }
 
-    /// True when nothing happens any more.
+    /// Returns true if the system stays in the last state forever.
     public boolean stutters() {
         return loop == trace.length() - 1;
     }

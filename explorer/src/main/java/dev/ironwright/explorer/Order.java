@@ -4,42 +4,43 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Search order: in which order states are expanded.
+/// The order in which a search expands states.
 public enum Order {
 
-    /// Nearest first: what is found has a shortest trace, and `depth` is exact.
+    /// Expands states level by level. Counterexamples are shortest, and the reported depth is
+    /// exact.
     BREADTH_FIRST,
 
-    /// What was found last first: it goes deep at once and keeps only what waits on its stack. By one
-    /// worker, so that it finds the same whatever their number.
+    /// Expands the most recently found state first, and keeps full states only on its stack.
+    /// Uses one worker, so results are reproducible.
     DEPTH_FIRST,
 
-    /// Depth-first to one level, then from the start again to one level more, and so on: what is
-    /// found has a shortest trace, and no log of all states is kept. By one worker.
+    /// Repeats depth-first search with an increasing depth limit. Counterexamples are shortest,
+    /// and no state log is kept. Uses one worker.
     ITERATIVE_DEEPENING;
 
-    /// How it is written, such as `breadth-first`.
+    /// Returns the command-line name, such as `breadth-first`.
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// All labels.
+    /// Returns the command-line names of all orders.
     public static List<String> labels() {
         return Arrays.stream(values()).map(Order::label).toList();
     }
 
-    /// The order that is written so.
+    /// Returns the order with the given command-line name.
     public static Order of(String label) {
         return Arrays.stream(values())
                 .filter(order -> order.label().equals(label))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "no such order: search=%s available=%s"
-                                        .formatted(label, labels())));
+                                "unknown search order '%s'. Use one of: %s"
+                                        .formatted(label, String.join(", ", labels()))));
     }
 
-    /// True when traces are shortest.
+    /// Returns true if this order finds shortest counterexamples.
     public boolean shortest() {
         return this != DEPTH_FIRST;
     }

@@ -1,13 +1,13 @@
 package dev.ironwright.explorer;
 
-/// Whether partial-order reduction left out redundant orders of steps, and why.
+/// Reports whether a search used partial-order reduction, and why.
 ///
-/// @param reduced true when it did; counts are then of the states that it did visit, and traces,
-///     but for the one of the verdict where `why` says so, may be longer than they need be
-/// @param why a sentence
+/// @param reduced true if interleavings were pruned; counts then cover only the visited states,
+///   and traces may not be shortest
+/// @param why an explanatory sentence for the user
 public record PartialOrderUse(boolean reduced, String why) {
 
-    /// Not requested.
+    /// Indicates that the reduction was not requested.
     public static final PartialOrderUse NONE =
-            new PartialOrderUse(false, "All orders of steps are explored.");
+            new PartialOrderUse(false, "All interleavings are explored.");
 }

@@ -2,14 +2,18 @@ package dev.ironwright.explorer;
 
 import java.time.Duration;
 
-/// How to explore.
+/// The immutable options of an exhaustive search. Derive a plan from [#DEFAULT]:
 ///
-/// @param workers threads that expand states, at least 1
-/// @param limits where to stop
-/// @param deadlock true when a state without enabled actions that is not final is an error
-/// @param reductions which states and steps may be left out
-/// @param storage how and where what is found is kept
-/// @param order which of the states found are expanded next
+/// ```java
+/// var plan = Plan.DEFAULT.withWorkers(4).withMaxTime(Duration.ofMinutes(5));
+/// ```
+///
+/// @param workers the number of threads that expand states, at least 1
+/// @param limits the conditions that stop the search
+/// @param deadlock whether to report non-final states without enabled actions
+/// @param reductions the state-space reductions to apply
+/// @param storage the memory and checkpoint options
+/// @param order the search order
 public record Plan(
         int workers,
         Limits limits,
@@ -18,17 +22,17 @@ public record Plan(
         Storage storage,
         Order order) {
 
-    /// Where to stop.
+    /// The conditions that stop a search early.
     ///
-    /// @param depth levels to explore, the initial level being 1
-    /// @param states distinct states after which to stop
-    /// @param time time after which to stop
-    /// @param step how long one step of the model may take before it counts as hanging
-    /// @param atFirst true when the first violation or deadlock ends the search; else it keeps going
-    ///     until every claim was found that can break
+    /// @param depth the maximum number of levels; initial states are at level 1
+    /// @param states the number of distinct states after which to stop
+    /// @param time the maximum duration of the search
+    /// @param step the timeout for one evaluation of model code
+    /// @param atFirst whether to stop at the first violation or deadlock, instead of finding
+    ///   every violated claim
     public record Limits(int depth, long states, Duration time, Duration step, boolean atFirst) {
 
-        /// None, but ten seconds for a step.
+        /// No limits, except for a step timeout of ten seconds.
         public static final Limits NONE =
                 new Limits(
                         Integer.MAX_VALUE,
@@ -43,23 +47,24 @@ public record Plan(
             atLeastOne("step-time in milliseconds", step.toMillis());
         }
 
-        /// Limits beside the first violation, which ends the search.
+        /// Creates limits that also stop the search at the first violation.
         public Limits(int depth, long states, Duration time, Duration step) {
             this(depth, states, time, step, true);
         }
     }
 
-    /// Which states and steps may be left out.
+    /// The state-space reductions that a search may apply.
     ///
-    /// @param symmetry whether states that differ only by swapping interchangeable hosts or values count as one
-    /// @param partialOrder whether partial-order reduction leaves out redundant orders of steps
-    /// @param many how many states are many: from here on counts are not meant to be compared with
-    ///     those of other tools
-    /// @param optimizations whether caches and shortcuts are used; `OFF` disables both reductions
+    /// @param symmetry when to use symmetry reduction
+    /// @param partialOrder when to use partial-order reduction
+    /// @param many the number of states at which `AUTO` reductions start; smaller searches stay
+    ///   unreduced, so their counts are comparable with those of other tools
+    /// @param optimizations whether caches and shortcuts are used; `OFF` disables both
+    ///   reductions
     public record Reductions(
             Symmetry symmetry, PartialOrder partialOrder, long many, Optimizations optimizations) {
 
-        /// Both once there are many states.
+        /// Considers both reductions once a search reaches 2^24 states.
         public static final Reductions AUTO =
                 new Reductions(Symmetry.AUTO, PartialOrder.AUTO, 1 << 24);
 
@@ -76,27 +81,28 @@ public record Plan(
         }
     }
 
-    /// Whether partial-order reduction leaves out redundant orders of steps.
+    /// Specifies when partial-order reduction prunes redundant interleavings.
     public enum PartialOrder {
-        /// Once there are many states, if that makes them clearly fewer.
+        /// In large searches, if a trial shows that it at least halves the number of states.
         AUTO,
-        /// From the start, where it is possible.
+        /// From the start, if the model and the other options support it.
         ON,
         /// Never.
         OFF
     }
 
-    /// Whether states that differ in the names of interchangeable hosts and values alone count as one.
+    /// Specifies when symmetry reduction merges states that differ only by a permutation of
+    /// interchangeable hosts or values.
     public enum Symmetry {
-        /// Once there are many states, if the model says what is interchangeable and it is.
+        /// In large searches, if the model declares a valid symmetry.
         AUTO,
-        /// From the start; the search fails where something that is declared interchangeable is not.
+        /// From the start. The search fails if the declared symmetry is invalid.
         ON,
         /// Never.
         OFF
     }
 
-    /// All processors, no limits, deadlocks reported, ten seconds for a step.
+    /// Breadth-first search on all processors, with deadlock detection and [Limits#NONE].
     public static final Plan DEFAULT =
             new Plan(
                     Runtime.getRuntime().availableProcessors(),
@@ -114,20 +120,20 @@ public record Plan(
         }
         if (!limits.atFirst && order != Order.BREADTH_FIRST) {
             throw new IllegalArgumentException(
-                    "only a breadth-first search keeps going after a violation: order=" + order);
+                    "--keep-going requires breadth-first search, but the search order is " + order.label());
         }
     }
 
     private static void atLeastOne(String name, long value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + " must be >= 1: " + name + "=" + value);
+            throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
         }
     }
 
     private static void requireExact(Order order) {
         if (order != Order.BREADTH_FIRST) {
             throw new IllegalArgumentException(
-                    "only a breadth-first search is exact: order=" + order);
+                    "--exact requires breadth-first search, but the search order is " + order.label());
         }
     }
 
@@ -147,7 +153,7 @@ public record Plan(
         return limits.step;
     }
 
-    /// True when a violation does not end the search.
+    /// Returns true if the search continues after a violation.
     public boolean keepsGoing() {
         return !limits.atFirst;
     }
@@ -192,7 +198,7 @@ public record Plan(
         return with(new Limits(limits.depth, limits.states, limits.time, time, limits.atFirst));
     }
 
-    /// The same, finding every claim that can break, or only the first.
+    /// Returns a plan that finds every violated claim (true) or stops at the first (false).
     public Plan withKeepGoing(boolean further) {
         return with(new Limits(limits.depth, limits.states, limits.time, limits.step, !further));
     }
@@ -213,7 +219,7 @@ public record Plan(
         return with(new Reductions(symmetry(), wanted, many(), optimizations()));
     }
 
-    /// The same where so many states are many.
+    /// Returns a plan whose `AUTO` reductions start at the given number of states.
     public Plan withMany(long states) {
         return with(new Reductions(symmetry(), partialOrder(), states, optimizations()));
     }

@@ -1,27 +1,29 @@
 package dev.ironwright.explorer;
 
-/// Progress reports of a running exploration, as snapshots.
+/// A progress event from a running search.
 public sealed interface Progress {
 
-    /// A part of the work began.
+    /// Signals that the search has entered a new phase.
     record Began(Phase phase) implements Progress {}
 
-    /// How far the search is; sent about ten times a second and after each level.
+    /// The current search statistics, sent about ten times per second and after each level.
     ///
-    /// @param memory bytes in use
+    /// @param memory the memory in use, in bytes
     record Snapshot(Phase phase, Census census, long memory) implements Progress {}
 
-    /// The exploration ended; nothing follows.
+    /// Signals that the search has finished. This is the last event.
     record Ended(Report report) implements Progress {}
 
-    /// The parts of the work.
+    /// The phases of a search: enumerating initial states, exploring, and reconstructing the
+    /// trace.
     enum Phase {
         INITIAL_STATES,
         SEARCH,
         TRACE
     }
 
-    /// Told what happens, from the searching thread: it should be quick and must not throw.
+    /// Receives progress events on the thread that started the search. It should return quickly
+    /// and must not throw.
     @FunctionalInterface
     interface Listener {
         Listener SILENT = _ -> {};

@@ -5,17 +5,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// Notes on a search besides its verdict.
+/// Supplementary results that accompany the verdict of a search.
 ///
-/// @param shrunkFrom the steps of the execution that was found, when a shorter one with the same
-///     ending is reported instead
-/// @param forecast how many states there are in all, when a limit cut the search
-/// @param edge where the model's own bounds ended it
-/// @param further what was found after the verdict, when the search was to keep going
+/// @param shrunkFrom the original number of steps, if the counterexample was shortened
+/// @param forecast the estimated size of the state space, if a limit stopped the search
+/// @param edge where constraints and the clock bound truncated the state space
+/// @param further the additional verdicts of a search that continued after the first violation
 public record Remarks(
         OptionalInt shrunkFrom, Optional<Forecast> forecast, Edge edge, List<Verdict> further) {
 
-    /// Nothing.
+    /// No supplementary results.
     public static final Remarks NONE = new Remarks(OptionalInt.empty(), Optional.empty());
 
     public Remarks {
@@ -28,12 +27,12 @@ public record Remarks(
                 .noneMatch(it -> it instanceof Verdict.HoldsWithin || it instanceof Verdict.Failed);
     }
 
-    /// The same, with this found after the verdict.
+    /// Returns a copy with the given additional verdicts.
     public Remarks withFurther(List<Verdict> found) {
         return new Remarks(shrunkFrom, forecast, edge, found);
     }
 
-    /// Of a search that ended at no edge of the model.
+    /// Creates remarks for a search without pruned states or additional verdicts.
     public Remarks(OptionalInt shrunkFrom, Optional<Forecast> forecast) {
         this(shrunkFrom, forecast, Edge.NONE, List.of());
     }

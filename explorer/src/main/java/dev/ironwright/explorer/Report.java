@@ -6,10 +6,16 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Map;
 
-/// Everything a check found.
+/// The result of model checking: the verdict, statistics and coverage.
 ///
-/// @param reached what was exercised and met on the way
-/// @param manner how the states were searched
+/// ```java
+/// if (report.verdict() instanceof Verdict.Violated violated) {
+///     IO.println(violated.property() + " fails in " + violated.trace().last());
+/// }
+/// ```
+///
+/// @param reached the coverage, goals and transitions that the search reached
+/// @param manner the reductions used, and supplementary results
 public record Report(
         Instance instance,
         Plan plan,
@@ -18,32 +24,32 @@ public record Report(
         Reached reached,
         Manner manner) {
 
-    /// What was exercised and met on the way.
+    /// The coverage, goals and host transitions that a search reached.
     ///
-    /// @param goals the goals that were met, each with a shortest trace
-    /// @param cells every cell of the local transition tables that was reached; read from the tables
-    ///     when iterated, so keeping the report keeps them
-    /// @param crashes what was left of the hosts that crashed; read as the cells are
+    /// @param goals a trace to each reached goal, by name
+    /// @param cells the inputs and outcome of every evaluated action; read lazily, so the
+    ///   report keeps the transition tables in memory
+    /// @param crashes the outcome of every reached crash; also read lazily
     public record Reached(
             Coverage coverage,
             Map<String, Trace> goals,
             Iterable<Cell> cells,
             Iterable<HostCrash> crashes) {
 
-        /// Without crashes.
+        /// Creates a result without crashes.
         public Reached(Coverage coverage, Map<String, Trace> goals, Iterable<Cell> cells) {
             this(coverage, goals, cells, List.of());
         }
     }
 
-    /// How the states were searched.
+    /// The reductions that a search used, and its supplementary results.
     ///
-    /// @param symmetry whether states that differ only by swapping interchangeable hosts or values count as one
-    /// @param partialOrder whether partial-order reduction left out redundant orders of steps
-    /// @param remarks what else there is to say
+    /// @param symmetry whether symmetry reduction was used
+    /// @param partialOrder whether partial-order reduction was used
+    /// @param remarks the supplementary results
     public record Manner(SymmetryUse symmetry, PartialOrderUse partialOrder, Remarks remarks) {
 
-        /// All states in all orders, and nothing to remark.
+        /// An unreduced search without supplementary results.
         public static final Manner WHOLE =
                 new Manner(SymmetryUse.NONE, PartialOrderUse.NONE, Remarks.NONE);
     }
@@ -52,17 +58,17 @@ public record Report(
         return reached.coverage;
     }
 
-    /// The goals that were met, each with a shortest trace.
+    /// Returns a trace to each reached goal, by name.
     public Map<String, Trace> goals() {
         return reached.goals;
     }
 
-    /// Every cell of the local transition tables that was reached.
+    /// Returns the inputs and outcome of every evaluated action.
     public Iterable<Cell> cells() {
         return reached.cells;
     }
 
-    /// What was left of the hosts that crashed.
+    /// Returns the outcome of every reached crash.
     public Iterable<HostCrash> crashes() {
         return reached.crashes;
     }
@@ -79,8 +85,8 @@ public record Report(
         return manner.remarks;
     }
 
-    /// True when every state within the bounds was explored, which a violation prevents unless the
-    /// search kept going.
+    /// Returns true if every state within the bounds was explored. After a safety violation,
+    /// this requires [Plan#keepsGoing].
     public boolean exploredAll() {
         return switch (verdict) {
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
@@ -91,37 +97,37 @@ public record Report(
         };
     }
 
-    /// The same, saying this of symmetry.
+    /// Returns a copy with the given symmetry reduction status.
     public Report withSymmetry(SymmetryUse use) {
         var other = new Manner(use, manner.partialOrder, manner.remarks);
         return new Report(instance, plan, verdict, census, reached, other);
     }
 
-    /// The same, with another verdict.
+    /// Returns a copy with the given verdict.
     public Report withVerdict(Verdict other) {
         return new Report(instance, plan, other, census, reached, manner);
     }
 
-    /// The same, with this remarked.
+    /// Returns a copy with the given remarks.
     public Report withRemarks(Remarks other) {
         var another = new Manner(manner.symmetry, manner.partialOrder, other);
         return new Report(instance, plan, verdict, census, reached, another);
     }
 
-    /// The same, saying this of the order of steps.
+    /// Returns a copy with the given partial-order reduction status.
     public Report withPartialOrder(PartialOrderUse use) {
         var other = new Manner(manner.symmetry, use, manner.remarks);
         return new Report(instance, plan, verdict, census, reached, other);
     }
 
-    /// The same, with another forecast.
+    /// Returns a copy with the given size estimate.
     public Report withForecast(Forecast other) {
         var remarks = manner.remarks.withForecast(other);
         var told = new Manner(manner.symmetry, manner.partialOrder, remarks);
         return new Report(instance, plan, verdict, census, reached, told);
     }
 
-    /// The same, as what came of this plan.
+    /// Returns a copy with the given plan.
     public Report withPlan(Plan asked) {
         return new Report(instance, asked, verdict, census, reached, manner);
     }

@@ -7,18 +7,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Value counts: how many different values were found in each part of a state, which is what makes
-/// states many.
+/// The number of distinct values found in each component of the state, which shows the causes
+/// of state explosion.
 ///
-/// @param hosts every host
-/// @param messages how many different packets there are of each type of message
-/// @param channels how many different contents the packets between two hosts have, as `host0→host1`
+/// @param hosts the counts for each host
+/// @param messages the number of distinct packets of each message type
+/// @param channels the number of distinct contents of each channel, with keys such as
+///   `host0→host1`
 public record Shares(List<Host> hosts, Map<String, Long> messages, Map<String, Long> channels) {
 
-    /// A host.
+    /// The number of distinct states and field values found for one host.
     ///
-    /// @param states how many different states it was in
-    /// @param fields how many different values each field of it had
+    /// @param states the number of distinct host states
+    /// @param fields the number of distinct values of each field
     public record Host(HostId id, long states, Map<String, Long> fields) {
 
         public Host {

@@ -22,10 +22,10 @@ public sealed interface Step {
         };
     }
 
-    /// A host took an action.
+    /// A step in which a host executes an action.
     ///
-    /// @param received the packet that it received, when it did
-    /// @param sent the packets that it sent, in order
+    /// @param received the packet received, if any
+    /// @param sent the packets sent, in order
     record Taken(HostId host, Action<?> action, Optional<Packet<?>> received, List<Packet<?>> sent)
             implements Step {
 
@@ -34,13 +34,14 @@ public sealed interface Step {
         }
     }
 
-    /// The shared variables changed by an action of no host.
+    /// A step in which an action that belongs to no host updates the shared variables.
     record Shared(Action<?> action) implements Step {}
 
-    /// Something that no action of the model does.
+    /// A step of the environment rather than the protocol: a fault, a recovery or a clock tick.
     sealed interface Environmental extends Step {
 
-        /// In a line, such as `host1 crashes`; without the packet, where one is lost or doubled.
+        /// Returns a short description, such as `host1 crashes`. It omits the packet of a drop
+        /// or duplication.
         default String words() {
             return switch (this) {
                 case Drop _ -> "the network drops";
@@ -56,24 +57,26 @@ public sealed interface Step {
         }
     }
 
-    /// The network lost a packet.
+    /// A step in which the network loses a packet.
     ///
-    /// @param position its place among the packets from its source to its destination, from 0; where
-    ///     the network keeps no order, 0
+    /// @param position the packet's zero-based index in its channel; 0 on an unordered network
     record Drop(Packet<?> packet, int position) implements Environmental {}
 
-    /// The network doubled a packet; where it keeps order, the copy comes next after it.
+    /// A step in which the network duplicates a packet. On an ordered network, the copy
+    /// directly follows the original.
     ///
     /// @param position as for [Drop]
     record Duplicate(Packet<?> packet, int position) implements Environmental {}
 
-    /// A host lost what is volatile, and takes no step until it restarts.
+    /// A step in which a host crashes. It loses its volatile state and cannot act until it
+    /// restarts.
     record Crash(HostId host) implements Environmental {}
 
-    /// A crashed host takes part again.
+    /// A step in which a crashed host restarts.
     record Restart(HostId host) implements Environmental {}
 
-    /// From now on hosts in these groups receive only from hosts that are in one with them.
+    /// A step that partitions the network. A host in one of the groups then receives packets
+    /// only from hosts that share a group with it.
     record Partition(Set<Set<HostId>> groups) implements Environmental {
 
         public Partition {
@@ -81,9 +84,9 @@ public sealed interface Step {
         }
     }
 
-    /// The partition is over.
+    /// A step that ends the current network partition.
     record Heal() implements Environmental {}
 
-    /// The clock of a host went on by one.
+    /// A step that advances the clock of a host by one tick.
     record Tick(HostId host) implements Environmental {}
 }

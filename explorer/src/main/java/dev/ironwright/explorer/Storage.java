@@ -3,36 +3,36 @@ package dev.ironwright.explorer;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// How and where a search keeps what it finds.
+/// The state storage options of a search.
 ///
-/// @param identity how states are told apart
-/// @param memory the bytes that the process may take; three quarters of the machine's when empty
-/// @param room the bytes of memory for states that wait to be expanded; the others go to disk
-/// @param checkpoints where and how often the search is saved
+/// @param identity whether states are compared by fingerprint or exactly
+/// @param memory the memory limit of the process in bytes; if empty, 75% of physical memory
+/// @param room the memory for unexpanded states in bytes, beyond which they spill to disk
+/// @param checkpoints the checkpoint options, if checkpoints are enabled
 public record Storage(
         Identity identity, OptionalLong memory, long room, Optional<Checkpoints> checkpoints) {
 
-    /// The smallest limit that makes sense: the machine below takes a third of it.
+    /// The minimum memory limit in bytes, which allows for the JVM's own overhead.
     public static final long LEAST_MEMORY = 256L << 20;
 
     private static final long ROOM = 64L << 20;
 
-    /// Fingerprints, most of the machine's memory, no checkpoints.
+    /// Fingerprints, the default memory limit and no checkpoints.
     public static final Storage DEFAULT =
             new Storage(Identity.FINGERPRINT, OptionalLong.empty(), ROOM, Optional.empty());
 
     public Storage {
         if (memory.isPresent() && memory.getAsLong() < LEAST_MEMORY) {
             throw new IllegalArgumentException(
-                    "memory must be >= 256m: memory=" + memory.getAsLong());
+                    "memory must be at least 256m, but is " + memory.getAsLong() + " bytes");
         }
     }
 
-    /// How states are told apart.
+    /// Specifies how the search decides whether two states are the same.
     public enum Identity {
-        /// By 64 bits that two states share hardly ever.
+        /// Compares 64-bit hashes, with a small probability of collision.
         FINGERPRINT,
-        /// By all that they hold.
+        /// Compares complete states, so that no collision is possible.
         EXACT
     }
 
@@ -40,9 +40,8 @@ public record Storage(
         return new Storage(other, memory, room, checkpoints);
     }
 
-    /// The same with so much memory.
-    ///
-    /// @param bytes of which a sixteenth is room for states that wait
+    /// Returns a copy with the given memory limit, of which unexpanded states may use at most
+    /// one sixteenth.
     public Storage withMemory(long bytes) {
         long less = Math.min(room, bytes / 16);
         return new Storage(identity, OptionalLong.of(bytes), less, checkpoints);

@@ -1,13 +1,12 @@
 package dev.ironwright.explorer;
 
-/// Whether symmetry reduction counted states as one that differ only by swapping interchangeable
-/// hosts or values, and why.
+/// Reports whether a search used symmetry reduction, and why.
 ///
-/// @param reduced true when it did; counts are then of classes of states
-/// @param why a sentence
+/// @param reduced true if it did; state counts then refer to equivalence classes
+/// @param why an explanatory sentence for the user
 public record SymmetryUse(boolean reduced, String why) {
 
-    /// Nothing is declared interchangeable.
+    /// Indicates that the model declares no symmetry.
     public static final SymmetryUse NONE =
             new SymmetryUse(false, "The model declares no symmetry.");
 }

@@ -5,22 +5,22 @@ import com.google.common.collect.ImmutableList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A real execution: an initial state and steps. A counterexample is one of the shortest.
+/// A finite execution of a protocol: an initial state followed by a sequence of transitions.
 public record Trace(GlobalState initial, List<Transition> transitions) {
 
-    /// A step and the state after it.
+    /// One step of a trace and the resulting state.
     public record Transition(Step step, GlobalState after) {}
 
     public Trace {
         transitions = GrowingList.copyOf(transitions);
     }
 
-    /// The number of states; a trace's length in every report.
+    /// Returns the number of states, which is one more than the number of steps.
     public int length() {
         return transitions.size() + 1;
     }
 
-    /// All states, the initial one first.
+    /// Returns all states, starting with the initial state.
     public List<GlobalState> states() {
         return Stream.concat(Stream.of(initial), transitions.stream().map(Transition::after))
                 .collect(ImmutableList.toImmutableList());
@@ -30,7 +30,7 @@ public record Trace(GlobalState initial, List<Transition> transitions) {
         return transitions.isEmpty() ? initial : transitions.getLast().after();
     }
 
-    /// This trace with one more step.
+    /// Returns this trace extended by one transition.
     public Trace then(Transition next) {
         return new Trace(initial, GrowingList.<Transition>copyOf(transitions).with(next));
     }

@@ -6,65 +6,70 @@ import dev.ironwright.protocols.model.Mistake;
 import java.util.List;
 import java.util.Optional;
 
-/// How a check ended. Having stopped early is never a yes.
+/// The outcome of model checking. A search that stops early never yields [Holds].
 public sealed interface Verdict {
 
     /// Every state within the bounds was explored and every claim is true.
     record Holds() implements Verdict {}
 
-    /// No violation was found before a limit cut the search: true of all behaviours of up to
-    /// `depth` states, and of nothing longer.
+    /// A limit stopped the search before any violation was found. The result covers only
+    /// executions of up to `depth` states.
     ///
-    /// @param depth the number of levels that were explored whole; 0 when not even the first was
-    /// @param unreached the goals not met so far, which says nothing against them
+    /// @param depth the number of completely explored levels, possibly 0
+    /// @param unreached the goals not reached so far, which may still be reachable
     record HoldsWithin(Limit limit, int depth, List<String> unreached) implements Verdict {}
 
-    /// A claim is false at the end of the trace.
+    /// A safety property is violated at the end of the trace.
     ///
-    /// @param property the claim's name
-    /// @param tuple the record that does not hold: the claim with the tuple that broke it
-    /// @param beside for a refinement: the specification's behaviour, which ends where it cannot follow
+    /// @param property the name of the violated claim
+    /// @param tuple the claim instantiated with the violating values
+    /// @param beside for a refinement, the specification's behaviour up to the step that it
+    ///   cannot match
     record Violated(String property, Claim tuple, Trace trace, Optional<AbstractRun> beside)
             implements Verdict {
 
-        /// A claim that is no refinement.
+        /// Creates a violation of a claim that is not a refinement.
         public Violated(String property, Claim tuple, Trace trace) {
             this(property, tuple, trace, Optional.empty());
         }
     }
 
-    /// A behaviour that the fairness of the protocol allows does for ever what a claim excludes.
+    /// A liveness property is violated by a fair, infinite execution.
     ///
-    /// @param tuple the claim, with what its tuple is at the end of the lasso
+    /// @param tuple the claim instantiated with the values at the end of the lasso
     record NotLive(String property, Claim tuple, Lasso lasso) implements Verdict {}
 
-    /// A chain does not show why something must come, whether or not it does.
+    /// A link in a liveness proof chain is invalid. The liveness property itself may still
+    /// hold.
     ///
-    /// @param tuple the claim, with what its tuple is at the end of the trace
-    /// @param link the name of the link that is broken
-    /// @param why what is wrong with it
-    /// @param trace to where it shows
+    /// @param tuple the claim instantiated with the values at the end of the trace
+    /// @param link the name of the invalid link
+    /// @param why the reason why it is invalid
+    /// @param trace an execution that demonstrates the failure
     record BrokenLink(String property, Claim tuple, String link, String why, Trace trace)
             implements Verdict {}
 
-    /// No action is enabled at the end of the trace, which the protocol does not call final.
+    /// The trace ends in a deadlock: no action is enabled, and the model does not declare the
+    /// state final.
     record Deadlock(Trace trace) implements Verdict {}
 
-    /// Every state within the bounds was explored and these goals were met in none.
+    /// The search was exhaustive within the bounds, but no state satisfied these reachability
+    /// goals.
     record Unreached(List<String> goals) implements Verdict {}
 
-    /// The model is wrong; the trace leads to where it showed, when it showed in a state.
+    /// The check failed because of an error in the model's code. The trace, if present, leads
+    /// to the state in which it occurred.
     record Failed(Mistake mistake, Optional<Trace> trace) implements Verdict {}
 
-    /// What cut a search.
+    /// The reason why a search is incomplete.
     enum Limit {
         DEPTH,
         STATES,
         TIME,
         MEMORY,
-        /// What was found could not be written.
+        /// States could not be written to disk.
         DISK,
-        /// Somebody stopped it.
+        /// The search was stopped through [Control#stop].
         CANCELLED,
         /// A liveness result depends on a constraint, a step constraint or the last clock tick.
         CONSTRAINT
@@ -83,7 +88,7 @@ public sealed interface Verdict {
         };
     }
 
-    /// The trace that shows it, when there is one.
+    /// Returns the trace that demonstrates this verdict, if any.
     default Optional<Trace> counterexample() {
         return switch (this) {
             case Violated(var _, var _, var trace, var _) -> Optional.of(trace);

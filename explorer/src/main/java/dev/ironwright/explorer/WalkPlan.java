@@ -1,20 +1,20 @@
 package dev.ironwright.explorer;
 
-/// How to walk.
+/// The options of a random simulation.
 ///
-/// @param seed what the choices follow from
-/// @param walks how many walks to take
-/// @param maxDepth the states that a walk may have
-/// @param deadlock true when a walk that gets stuck is an error
-/// @param choice how a walk chooses among the steps that are enabled
+/// @param seed the random seed
+/// @param walks the number of executions to simulate
+/// @param maxDepth the maximum number of states per execution
+/// @param deadlock whether to report deadlocks
+/// @param choice the strategy for choosing among enabled steps
 public record WalkPlan(long seed, int walks, int maxDepth, boolean deadlock, Choice choice) {
 
-    /// How a walk chooses among the steps that are enabled.
+    /// The strategy by which a random simulation chooses among enabled steps.
     public enum Choice {
-        /// In every other walk, the less likely the more often it was taken in all walks so far; in
-        /// the others as [#UNIFORM], because what is rare together need not be rare by itself.
+        /// Every second walk favours the steps taken least often so far. The others use
+        /// [#UNIFORM], because a rare execution may consist of common steps.
         GUIDED,
-        /// Each as likely as any other.
+        /// All enabled steps are equally likely.
         UNIFORM
     }
 
@@ -25,7 +25,7 @@ public record WalkPlan(long seed, int walks, int maxDepth, boolean deadlock, Cho
 
     private static void atLeastOne(String name, int value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + " must be >= 1: " + name + "=" + value);
+            throw new IllegalArgumentException(name + " must be at least 1, but is " + value);
         }
     }
 }

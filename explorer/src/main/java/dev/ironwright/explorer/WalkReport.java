@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/// What the walks found.
+/// The result of a random simulation.
 ///
-/// @param verdict never `holds`: a clean simulation proves nothing
-/// @param shrunkFrom the steps of the walk that ended badly, when a shorter execution with the same
-///     ending is reported instead
+/// @param verdict the outcome; never [Verdict.Holds], because simulation can miss violations
+/// @param shrunkFrom the original number of steps, if the counterexample was shortened
 public record WalkReport(
         WalkPlan plan,
         Verdict verdict,
@@ -20,13 +19,12 @@ public record WalkReport(
         OptionalInt shrunkFrom,
         Duration elapsed) {
 
-    /// What of the model was exercised.
+    /// The coverage achieved by a random simulation.
     ///
-    /// @param hostStates the different states that hosts were in, all hosts together
-    /// @param localSteps the different steps of one host that were taken
-    /// @param actions how often each action was taken, by the name of its type; 0 for those that
-    ///     never were
-    /// @param goals those that some state met
+    /// @param hostStates the number of distinct host states, summed over all hosts
+    /// @param localSteps the number of distinct host transitions taken
+    /// @param actions how often each action was taken, by type name, including zero counts
+    /// @param goals the names of the reached goals
     public record Reach(
             long hostStates, long localSteps, Map<String, Long> actions, List<String> goals) {
 
@@ -35,21 +33,21 @@ public record WalkReport(
             goals = List.copyOf(goals);
         }
 
-        /// Where no goal was met.
+        /// Creates coverage without reached goals.
         public Reach(long hostStates, long localSteps, Map<String, Long> actions) {
             this(hostStates, localSteps, actions, List.of());
         }
     }
 
-    /// How long the walks were, in states.
+    /// Statistics on the lengths of simulated executions, measured in states.
     ///
-    /// @param walks how many were taken, the last one included
-    /// @param states of all walks together
+    /// @param walks the number of executions
+    /// @param states the total number of states in all executions
     public record Lengths(long walks, long states, int shortest, int longest) {
 
         public static final Lengths NONE = new Lengths(0, 0, 0, 0);
 
-        /// With one more walk of so many states.
+        /// Returns these statistics with one more execution of the given length.
         public Lengths and(int length) {
             return new Lengths(
                     walks + 1,
@@ -58,7 +56,7 @@ public record WalkReport(
                     Math.max(longest, length));
         }
 
-        /// Of all walks together.
+        /// Returns the total number of steps in all executions.
         public long steps() {
             return states - walks;
         }

@@ -1,8 +1,8 @@
-/// Explores every state that a protocol reaches within bounds.
+/// The explicit-state model checker's options ([Plan]) and results ([Report], [Verdict],
+/// [Trace]).
 ///
-/// This package holds the values that go in ([Plan]) and come out ([Report]). The front door is
-/// [dev.ironwright.explorer.search.Explorer]; `tables` holds the local transition tables, `store`
-/// what is remembered of states, `search` the loop over them.
+/// The implementation is in subpackages: `tables` caches transitions, `store` holds visited
+/// states, `search` expands them, and `internal.algorithm` contains the search algorithms.
 @NullMarked
 package dev.ironwright.explorer;
 

@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Checks a large model for a while and prints a row of a table: what was explored, how fast, how
-/// often a step of the model ran, and how much memory its local tables take.
+/// Checks a large model with a time limit, and prints its state counts, throughput, action
+/// evaluations and table memory as a Markdown table row.
 ///
-/// Arguments: the seconds that it may take, the number of workers, the model.
+/// Arguments: the time limit in seconds, the number of workers and the model.
 public final class Larger {
 
     private static final double MEBI = 1 << 20;
@@ -78,7 +78,7 @@ public final class Larger {
 
     private static String ended(Verdict verdict) {
         return verdict instanceof Verdict.HoldsWithin within
-                ? "cut by " + within.limit().name().toLowerCase(Locale.ROOT)
+                ? "limited by " + within.limit().name().toLowerCase(Locale.ROOT)
                 : verdict.label();
     }
 }

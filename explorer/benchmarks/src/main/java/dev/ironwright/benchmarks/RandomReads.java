@@ -6,10 +6,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/// The machine's own speed limit: reads at random places of a table, as a set of fingerprints does.
+/// Measures random memory read throughput, which is the hardware limit for visited-set lookups.
 ///
-/// Runs from its source: `java RandomReads.java WORDS THREADS` prints reads a second, all threads
-/// together. The places are computed, not read, so that reads may overlap as the machine allows.
+/// `java RandomReads.java WORDS THREADS` prints the total reads per second. Addresses do not
+/// depend on earlier reads, so the CPU can overlap cache misses.
 public final class RandomReads {
 
     private static final long NANOS = 1_000_000_000L;

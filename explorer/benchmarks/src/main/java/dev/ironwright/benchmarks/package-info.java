@@ -1,4 +1,4 @@
-/// Measurements: the machine's own rate of random reads, and the hot loop under JMH.
+/// Benchmarks of search throughput on large models, and of the hardware's random memory reads.
 @NullMarked
 package dev.ironwright.benchmarks;
 

@@ -10,15 +10,16 @@ import java.io.Serializable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The search in which a process takes part.
+/// The description of a search that Spark broadcasts to its executors, each of which builds its
+/// own transition tables from it.
 ///
-/// @param id another for every search
+/// @param id a unique id for the search
 record SharedSearch(String id, PortableInstance protocol) implements Serializable {
 
     /// What this process takes part with.
     private static final Map<String, Part> PARTS = new ConcurrentHashMap<>();
 
-    /// @param coding how it tells values to others
+    /// One executor's search worker, and the serializer for its results.
     record Part(ClusterMember member, ValueCoding coding) {}
 
     /// The part of this process, made when it is first asked for. Those of earlier searches are forgotten.

@@ -23,8 +23,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// A cluster of Apache Spark. A level of the search is a job of two stages: partitions are expanded, and
-/// what was found is merged into partitions of the next level. Spark does again what was lost.
+/// Runs a distributed search on Apache Spark.
+///
+/// Each breadth-first level is a job with two stages: expanding the partitions, and merging the
+/// successors into the next level. Spark retries lost tasks.
 final class SparkCluster implements Cluster {
 
     private static final int PARTITIONS_PER_CORE = 2;

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.protocols.model.Instance;
 
-/// Connects to clusters of Apache Spark.
+/// Provides the Apache Spark back end for distributed search.
 public final class SparkProvider implements ClusterProvider {
 
     @Override

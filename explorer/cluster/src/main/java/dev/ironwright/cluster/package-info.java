@@ -1,4 +1,4 @@
-/// A search on Apache Spark: start at [SparkCluster].
+/// Distributed state-space search on Apache Spark. Start at [SparkCluster].
 @NullMarked
 package dev.ironwright.cluster;
 

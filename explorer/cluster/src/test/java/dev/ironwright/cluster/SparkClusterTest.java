@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// That Spark finds what one process finds, and goes on when it loses a worker.
+/// Tests that a Spark search matches a single-process search, and survives the loss of a
+/// worker.
 class SparkClusterTest {
 
     /// From this level on a worker is lost, once the level is being expanded.

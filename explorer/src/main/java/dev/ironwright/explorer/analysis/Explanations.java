@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Why actions cannot happen in a state: read from the cells, in which every skip has its reason.
+/// Explains why actions are disabled in a state, such as a failed guard, a missing packet or a
+/// crashed host.
 public final class Explanations {
 
     private final Tables tables;
@@ -165,8 +166,8 @@ public final class Explanations {
             return "there is no %s to receive";
         }
         return waiting.stream().noneMatch(channel -> connects(state, channel))
-                ? "there is a %s, but a partition keeps it away"
-                : "there is a %s, but another packet comes before it";
+                ? "a %s is in flight, but a partition blocks it"
+                : "a %s is in flight, but another packet is ahead of it";
     }
 
     private boolean connects(int[] state, Channel channel) {

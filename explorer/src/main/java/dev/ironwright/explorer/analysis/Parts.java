@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Counts the different values that the tables hold of each part of a state.
+/// Counts the distinct values that a search found for each host, field, message type and
+/// channel.
 public final class Parts {
 
     private Parts() {}
@@ -69,7 +70,7 @@ public final class Parts {
             accessor.setAccessible(true);
             into.put(component.getName(), accessor.invoke(state));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a field cannot be read: field=" + component, e);
+            throw new IllegalStateException("cannot read the record component " + component.getName(), e);
         }
     }
 }

@@ -10,7 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// All states that hosts were in, and all messages that were sent, as far as the tables know.
+/// Provides thread-safe access to the host states, packets and crashes that a search has
+/// encountered.
 public final class ReachedValues {
 
     private final Tables tables;

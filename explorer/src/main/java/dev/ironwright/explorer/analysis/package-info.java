@@ -1,5 +1,5 @@
-/// What the tables know besides the search: why an action cannot happen, which parts and values were reached.
-/// Start at [Explanations].
+/// Queries on the transition tables: why an action is disabled ([Explanations]), and which
+/// values a search has reached.
 @NullMarked
 package dev.ironwright.explorer.analysis;
 

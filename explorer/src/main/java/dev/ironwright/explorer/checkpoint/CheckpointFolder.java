@@ -25,20 +25,22 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// A folder with a checkpoint: `states`, the log; `journal`, of the tables; `manifest`, written last.
+/// Reads and writes a checkpoint folder, which contains the state log (`states`), the journal
+/// that rebuilds the transition tables (`journal`) and a `manifest`.
 ///
-/// The manifest is replaced as a whole, and only once all that it speaks of is on disk. So whenever
-/// the process ends, the folder holds the last checkpoint that was finished.
+/// The manifest is replaced atomically after the other files are synced, so a crash always
+/// leaves the last complete checkpoint.
 public final class CheckpointFolder implements AutoCloseable {
 
     private static final long MAGIC = 0x49524F4E57523031L;
 
-    /// Another number when files are written in another way.
+    /// The version of the file format.
     private static final int VERSION = 1;
 
     private static final String LOCK = "lock";
 
-    /// What the file of the lock says, by which a folder without a manifest is known.
+    /// The content of the lock file, which identifies a checkpoint folder that has no manifest
+    /// yet.
     private static final String OURS = "Ironwright\n";
 
     private static final int HEADER = 8 + 4 + 8 + 4 + 4;
@@ -63,7 +65,7 @@ public final class CheckpointFolder implements AutoCloseable {
     public static CheckpointFolder create(Path folder) {
         if (Files.exists(manifest(folder))) {
             throw new CheckpointException(
-                    "a checkpoint is not overwritten: folder=%s. Go on with ./ironwright resume %s, or begin anew with --force."
+                    ("%s already contains a checkpoint. Continue with ./ironwright" + " resume %s, or overwrite it with --force.")
                             .formatted(folder, folder));
         }
         try {
@@ -74,7 +76,7 @@ public final class CheckpointFolder implements AutoCloseable {
             opened.journal.truncate(0);
             return opened;
         } catch (IOException e) {
-            throw new CheckpointException("no checkpoint can be written: " + describe(e), e);
+            throw CheckpointErrors.inaccessible("write", folder, e);
         }
     }
 
@@ -89,7 +91,7 @@ public final class CheckpointFolder implements AutoCloseable {
             var file = folder.resolve(name);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.size(file) > 0)) {
                 throw new CheckpointException(
-                        "a file that is no checkpoint is in the way: file=%s. Name another folder, or replace it with --force."
+                        ("the checkpoint would overwrite the unrelated file %s. Choose" + " another folder, or overwrite it with --force.")
                                 .formatted(file));
             }
         }
@@ -110,7 +112,7 @@ public final class CheckpointFolder implements AutoCloseable {
             LevelFiles.ofCheckpoint(folder).delete();
             LevelFiles.ofCheckpoint(folder).alternate().delete();
         } catch (IOException e) {
-            throw new CheckpointException("a checkpoint cannot be deleted: " + describe(e), e);
+            throw CheckpointErrors.inaccessible("delete", folder, e);
         }
     }
 
@@ -119,7 +121,7 @@ public final class CheckpointFolder implements AutoCloseable {
         try {
             return open(folder);
         } catch (IOException e) {
-            throw new CheckpointException("a checkpoint cannot be read: " + describe(e), e);
+            throw CheckpointErrors.inaccessible("read", folder, e);
         }
     }
 
@@ -143,13 +145,9 @@ public final class CheckpointFolder implements AutoCloseable {
                 return lock;
             }
         } catch (OverlappingFileLockException _) {
-            // Told below.
+            // Reported below.
         }
-        throw new CheckpointException("another search uses the checkpoint: folder=" + folder);
-    }
-
-    private static String describe(IOException e) {
-        return e.getClass().getSimpleName() + ": " + e.getMessage();
+        throw new CheckpointException(("another search is using the checkpoint in %s. Stop that search, or choose" + " another folder.").formatted(folder));
     }
 
     private static Path manifest(Path folder) {
@@ -223,7 +221,7 @@ public final class CheckpointFolder implements AutoCloseable {
         return (int) crc.getValue();
     }
 
-    /// Another number when values are hashed in another way.
+    /// Identifies the hash function, to detect incompatible checkpoints.
     private static long hashes() {
         return StableHash.of(Manifest.class.getSimpleName());
     }
@@ -234,55 +232,55 @@ public final class CheckpointFolder implements AutoCloseable {
     public static Manifest read(Path folder) {
         var path = manifest(folder);
         if (!Files.exists(path)) {
-            throw new CheckpointException("there is no checkpoint: folder=" + folder);
+            throw new CheckpointException(("there is no checkpoint in %s. Specify the folder that was passed to" + " --checkpoint.").formatted(folder));
         }
         try {
             return Relocation.apply(read(path, Files.readAllBytes(path)), folder);
         } catch (IOException e) {
-            throw new CheckpointException("a checkpoint cannot be read: " + describe(e), e);
+            throw CheckpointErrors.inaccessible("read", folder, e);
         }
     }
 
     private static Manifest read(Path path, byte[] bytes) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(bytes));
         if (bytes.length < HEADER || in.readLong() != MAGIC) {
-            throw new CheckpointException("this is no checkpoint of Ironwright: file=" + path);
+            throw new CheckpointException(("%s is not an Ironwright checkpoint manifest. Check the folder name, or" + " start a new check.").formatted(path));
         }
         int version = in.readInt();
         long hashes = in.readLong();
         if (version != VERSION || hashes != hashes()) {
             throw new CheckpointException(
-                    "a checkpoint was written by another version of Ironwright: file=%s format=%d wanted=%d. Resume it with that version."
+                    ("the checkpoint %s was written by another version of Ironwright" + " (format %d; this version reads format %d). Resume it with that" + " version.")
                             .formatted(path, version, VERSION));
         }
         int length = in.readInt();
         int sum = in.readInt();
         var body = in.readAllBytes();
         if (body.length != length || sum(body) != sum) {
-            throw new CheckpointException(
-                    "a checkpoint is damaged: its checksum is wrong: file=" + path);
+            throw CheckpointErrors.damaged(
+                    "checksum mismatch in " + path);
         }
         return ManifestCoding.read(new DataInputStream(new ByteArrayInputStream(body)));
     }
 
-    /// The journal as far as the manifest tells; the rest is cut off.
+    /// Reads the journal, truncating it to the length recorded in the manifest.
     public ImmutableLongArray journal(Manifest.Position position) {
         try {
             if (journal.size() < position.journalBytes()) {
-                throw new CheckpointException(
-                        "a checkpoint is damaged: its journal is too short: folder=%s bytes=%d wanted=%d"
+                throw CheckpointErrors.damaged(
+                        "the journal in %s is truncated to %d of %d bytes"
                                 .formatted(folder, journal.size(), position.journalBytes()));
             }
             journal.truncate(position.journalBytes());
             var words = words();
             if (journalSum() != position.journalSum()) {
-                throw new CheckpointException(
-                        "a checkpoint is damaged: the checksum of its journal is wrong: folder="
+                throw CheckpointErrors.damaged(
+                        "checksum mismatch in the journal in "
                                 + folder);
             }
             return words;
         } catch (IOException e) {
-            throw new CheckpointException("a checkpoint cannot be read: " + describe(e), e);
+            throw CheckpointErrors.inaccessible("read", folder, e);
         }
     }
 
@@ -307,7 +305,7 @@ public final class CheckpointFolder implements AutoCloseable {
                 journal) {
             lock.release();
         } catch (IOException _) {
-            // The process ends, or nobody needs it any more.
+            // The lock is released at the latest when the process exits.
         }
     }
 }

@@ -61,6 +61,8 @@ final class CodeDigest {
                     ClassFile.LineNumbersOption.DROP_LINE_NUMBERS,
                     ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
+    /// The hash of one class file, and the classes that it refers to.
+    ///
     /// @param opaque true if the class file does not determine the behaviour of the class
     private record Part(HashCode hash, List<String> references, boolean opaque) {}
 

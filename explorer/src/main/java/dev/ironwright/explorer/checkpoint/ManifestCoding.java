@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A manifest as bytes.
+/// Reads and writes the binary format of a checkpoint [Manifest].
 final class ManifestCoding {
 
     private ManifestCoding() {}

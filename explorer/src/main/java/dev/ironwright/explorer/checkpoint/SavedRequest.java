@@ -3,15 +3,15 @@ package dev.ironwright.explorer.checkpoint;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The words of a check that are kept in a manifest.
+/// Migrates the command-line arguments stored in older checkpoints to the current syntax.
 final class SavedRequest {
 
     private static final List<String> TIMES = List.of("--max-time", "--every");
 
     private SavedRequest() {}
 
-    /// The words as `check` takes them: the window once kept seconds as it was given them, without a
-    /// unit.
+    /// Adds the unit to durations, which earlier versions of the workbench stored as plain
+    /// seconds.
     static List<String> read(List<String> words) {
         var read = new ArrayList<String>();
         for (var word : words) {

@@ -69,7 +69,7 @@ public final class Subject {
                                     && saved.containsKey(name)
                                     && now.containsKey(name));
             if (compared && !before.equals(after)) {
-                differences.add("%s was %s, is %s".formatted(name, before, after));
+                differences.add("%s was %s, is now %s".formatted(name, before, after));
             }
         }
         if (!differences.isEmpty()) {

@@ -1,5 +1,5 @@
-/// What a search leaves on disk so that it can go on later: a manifest, the journal of its tables,
-/// and the log of its states.
+/// The on-disk checkpoint format, which allows an interrupted search to be resumed. Start at
+/// [CheckpointFolder].
 @NullMarked
 package dev.ironwright.explorer.checkpoint;
 

@@ -69,7 +69,7 @@ record ChecksummedFile(Path folder, String name) {
             }
             return bytes;
         } catch (IOException e) {
-            throw new DiskException("a level cannot be written: " + path(), e);
+            throw new DiskException("cannot write the level file " + path(), e);
         }
     }
 
@@ -109,7 +109,7 @@ record ChecksummedFile(Path folder, String name) {
 
     CheckpointException damaged(IOException cause) {
         return new CheckpointException(
-                "a checkpoint is damaged: a level file is missing, unreadable or fails its checksum: file=%s. Restore the file, or start a new check."
+                ("a checkpoint is damaged: the level file %s is missing, unreadable or" + " fails its checksum. Restore the file, or start a new check.")
                         .formatted(path()),
                 cause);
     }

@@ -3,18 +3,17 @@ package dev.ironwright.explorer.cluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Processes that search together, once.
+/// A connection to the worker processes that run one distributed search.
 public interface Cluster extends AutoCloseable {
 
-    /// How many partitions are worked on at once.
+    /// Returns the number of partitions that can be processed concurrently.
     int workers();
 
-    /// Among how many partitions states are best shared out.
+    /// Returns the preferred number of hash partitions for the state space.
     int partitions();
 
-    /// Does what a level needs, and gives what came of each partition of the next one.
-    ///
-    /// To cancel the answer ends the work.
+    /// Expands one level, and returns the result for each partition of the next. Cancelling the
+    /// future aborts the work.
     CompletableFuture<List<Merged>> run(LevelTask task);
 
     @Override

@@ -5,16 +5,17 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/// Connects to clusters. What implements it is found by `java.util.ServiceLoader` where it is there.
+/// The service interface for distributed search back ends, discovered with
+/// `java.util.ServiceLoader`.
 public interface ClusterProvider {
 
-    /// The one that is there.
+    /// Returns the first provider on the class path, if any.
     static Optional<ClusterProvider> find() {
         return ServiceLoader.load(ClusterProvider.class).findFirst();
     }
 
-    /// Connects to a cluster that is to search this protocol.
+    /// Connects to a cluster to check the given instance.
     ///
-    /// @param master names the cluster
+    /// @param master the cluster's address
     Cluster connect(String master, Instance instance);
 }

@@ -5,13 +5,14 @@ import dev.ironwright.explorer.Coverage;
 import java.util.List;
 import java.util.Map;
 
-/// What came of expanding the states of a partition, beside other states.
+/// The statistics and findings from expanding one partition in a distributed search.
 ///
-/// @param process names the process that did it
-/// @param cells how often it ran a step of the model so far
-/// @param coverage of actions in this partition, and of claims in the process so far
-/// @param stopped the states that wait for clocks which have shown their last tick
-/// @param values what other processes may not know, by its word
+/// @param process the id of the worker process
+/// @param cells the number of action evaluations in that process so far
+/// @param coverage action coverage for this partition, and cumulative claim coverage for the
+///   process
+/// @param stopped the number of states blocked only by the clock bound
+/// @param values newly discovered model values, by hash
 public record Expanded(
         String process,
         long generated,

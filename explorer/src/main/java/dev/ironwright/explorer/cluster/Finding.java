@@ -4,23 +4,23 @@ import dev.ironwright.protocols.model.Mistake;
 
 import java.util.Optional;
 
-/// Something that was found while a state was expanded. Who leads the search expands it again, and sees
-/// for itself.
+/// A violation, deadlock, reached goal or model error reported by a worker process. The
+/// coordinator confirms it by expanding the state again.
 ///
-/// @param what the place of the claim or goal
-/// @param state the fingerprint of the state
-/// @param mistake of the model, when that is what was found
+/// @param what the index of the claim or goal
+/// @param state the fingerprint of the expanded state
+/// @param mistake the model error, if any
 public record Finding(Kind kind, int what, long state, Optional<Mistake> mistake) {
 
-    /// What is found.
+    /// The kinds of result that a worker process can report for an expanded state.
     public enum Kind {
-        /// A claim is broken by a step from the state, or after it.
+        /// A transition from the state, or its successor, violates a claim.
         BROKEN,
-        /// Nothing is enabled.
+        /// The state is a deadlock.
         STUCK,
-        /// A goal is met by a state after it.
+        /// A successor satisfies a reachability goal.
         GOAL,
-        /// The model has a mistake.
+        /// The model's code failed.
         MISTAKE
     }
 }

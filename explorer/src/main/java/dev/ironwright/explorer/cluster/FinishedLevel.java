@@ -3,10 +3,11 @@ package dev.ironwright.explorer.cluster;
 import java.util.List;
 import java.util.Map;
 
-/// What is to be known of a finished level beside its states, for a search that goes on after it.
+/// The summary of a completed level of a distributed search, stored so that the search can
+/// resume after it.
 ///
-/// @param partitions among which its states are shared out
-/// @param nanos the time that the search had taken
+/// @param partitions the number of hash partitions
+/// @param nanos the elapsed search time
 public record FinishedLevel(int partitions, long nanos, List<Merged> merged) {
 
     /// The same without values, which have a file of their own.

@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.cluster;
 
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.io.MoreFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,30 +11,30 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
-/// The files of finished levels, in a folder that every process of a search sees.
+/// The files of a distributed breadth-first search, in a folder shared by all processes.
 ///
-/// A level has a folder with its `values`, which no process had told before, a summary in `finished`, and
-/// for each partition:
+/// Each level has a subfolder with its newly discovered `values`, a summary in `finished`, and
+/// three files per partition:
 ///
-/// - `N.found`: each state's fingerprint and that of the state before it;
-/// - `N.left`: the fingerprints of states that a constraint leaves out;
-/// - `N.states`: blocks of the states themselves, which are deleted once the next level is finished.
+/// - `N.found`: the fingerprint of each state and of its predecessor;
+/// - `N.left`: the fingerprints of states pruned by constraints;
+/// - `N.states`: the states themselves, deleted once the next level is finished.
 ///
-/// Each is a [ChecksummedFile], so a retried task replaces whole files.
+/// Files are checksummed and replaced atomically, so tasks can be retried.
 ///
-/// @param folder of all levels
+/// @param folder the parent folder of all levels
 public record LevelFiles(Path folder) {
 
     private static final String PRIMARY = "levels";
     private static final String ALTERNATE = "levels.rechecked";
 
-    /// Those in the folder of a checkpoint.
+    /// Returns the level files of a checkpoint.
     public static LevelFiles ofCheckpoint(Path checkpoint) {
         return new LevelFiles(checkpoint.resolve(PRIMARY));
     }
@@ -95,7 +97,7 @@ public record LevelFiles(Path folder) {
         }
     }
 
-    /// Writes what a file is to hold.
+    /// A callback that writes the content of a file.
     @FunctionalInterface
     public interface Writing {
         void to(DataOutputStream out) throws IOException;
@@ -106,7 +108,7 @@ public record LevelFiles(Path folder) {
         return file.write(writing, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
     }
 
-    /// Writes the states of a partition; gives the bytes.
+    /// Writes the states of a partition, and returns the file size.
     public long writeStates(int level, int partition, Writing states) {
         return write(file(level, partition, "states"), states);
     }
@@ -120,17 +122,18 @@ public record LevelFiles(Path folder) {
         }
     }
 
-    /// Writes which states were found from which; gives the bytes.
+    /// Writes pairs of state and predecessor fingerprints, and returns the file size.
     public long writeFound(int level, int partition, Writing pairs) {
         return write(file(level, partition, "found"), pairs);
     }
 
-    /// Writes which states were left out; gives the bytes.
+    /// Writes the fingerprints of pruned states, and returns the file size.
     public long writeLeftOut(int level, int partition, Writing fingerprints) {
         return write(file(level, partition, "left"), fingerprints);
     }
 
-    /// Calls back for every fingerprint of a partition in a level, those left out included.
+    /// Passes every fingerprint of a partition and level to `action`, including those of pruned
+    /// states.
     public void fingerprints(int level, int partition, LongConsumer action) {
         longs(file(level, partition, "found"), 2, action);
         longs(file(level, partition, "left"), 1, action);
@@ -153,7 +156,8 @@ public record LevelFiles(Path folder) {
         }
     }
 
-    /// The fingerprint of the state from which one was found; empty when it is not of this level.
+    /// Returns the fingerprint of a state's predecessor, or empty if the state is not in this
+    /// level.
     public OptionalLong before(int level, int partition, long fingerprint) {
         try (var in = file(level, partition, "found").open()) {
             while (in.available() > 0) {
@@ -169,22 +173,22 @@ public record LevelFiles(Path folder) {
         }
     }
 
-    /// Writes the values that a level needs and none before it did.
+    /// Writes the model values that first occur in a level.
     public void writeValues(int level, byte[] values) {
         var _ = write(file(level, "values"), out -> out.write(values));
     }
 
-    /// What [#writeValues] wrote.
+    /// Reads the data written by [#writeValues].
     public byte[] values(int level) {
         return bytes(level, "values");
     }
 
-    /// Writes what else is to be known of a level, which is finished with it.
+    /// Writes the summary that completes a level.
     public void finish(int level, byte[] summary) {
         var _ = write(file(level, "finished"), out -> out.write(summary));
     }
 
-    /// What [#finish] wrote.
+    /// Reads the summary written by [#finish].
     public byte[] finished(int level) {
         return bytes(level, "finished");
     }
@@ -213,10 +217,8 @@ public record LevelFiles(Path folder) {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,16 +3,16 @@ package dev.ironwright.explorer.cluster;
 import java.io.Serializable;
 import java.nio.file.Path;
 
-/// What processes are to do for one level: expand its states, each a partition, and merge what is found
-/// into the next level, each a partition.
+/// The job for one level of a distributed search: expand each partition, then merge the
+/// successors into the partitions of the next level.
 ///
-/// @param folder where the levels lie
-/// @param level the one to expand, the initial one being 1
-/// @param partitions among which states are shared out by their fingerprints
-/// @param deadlock true when a state without enabled actions that is not final is an error
-/// @param keepsGoing true when every claim is looked for that can break
-/// @param goals the goals that no state met so far, as a set of bits
-/// @param stepNanos how long a step of the model may take before it counts as hanging
+/// @param folder the shared folder of the level files
+/// @param level the level to expand, starting at 1
+/// @param partitions the number of partitions, to which states are assigned by fingerprint
+/// @param deadlock whether to report deadlocks
+/// @param keepsGoing whether to find every violated claim
+/// @param goals the goals not reached yet, as a bit set
+/// @param stepNanos the timeout for one evaluation of model code
 public record LevelTask(
         String folder,
         int level,

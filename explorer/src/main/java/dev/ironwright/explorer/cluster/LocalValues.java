@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Host states, messages and variables by their [StableHash], which is the same in every process.
-///
-/// For many threads.
+/// A thread-safe registry of host states, messages and variables, keyed by their [StableHash],
+/// which identifies them across the processes of a cluster.
 public final class LocalValues {
 
     private final Map<Long, Object> values = new ConcurrentHashMap<>();
@@ -37,9 +36,8 @@ public final class LocalValues {
         if (StableHash.of(value) != word) {
             throw refused(
                     value,
-                    "a value has another hash in another process: value=" + value,
-                    "A hashCode() that is made from that of an enum or an object; a record compares"
-                            + " and hashes what it holds.");
+                    "cluster processes compute different hashes for the value " + value,
+                    "Its hashCode() may depend on an enum or on object identity. Make" + " the class a record.");
         }
         learn(word, value);
     }
@@ -49,15 +47,15 @@ public final class LocalValues {
         if (known != null && !known.equals(value)) {
             throw refused(
                     value,
-                    "two values have the same hash, so that processes would take one for the other:"
-                            + " value=%s other=%s".formatted(value, known),
-                    "A hashCode() of fewer bits than the values need; use a record.");
+                    "a cluster search cannot distinguish two values with the same hash:"
+                            + " %s and %s".formatted(value, known),
+                    "Their hashCode() results collide. Make the class a record, which" + " gets a 64-bit hash.");
         }
         if (known != null && !equivalence.equivalent(known, value)) {
             throw refused(
                     value,
                     "a cluster search cannot distinguish equal values that behave differently:"
-                            + " value=%s other=%s".formatted(value, known),
+                            + " %s and %s".formatted(value, known),
                     "Use a List where order matters and Set.copyOf or Map.copyOf elsewhere,"
                             + " and compare values with equals.");
         }
@@ -75,6 +73,6 @@ public final class LocalValues {
     /// The value behind a word that was told before.
     public Object value(long word) {
         return Objects.requireNonNull(
-                values.get(word), () -> "a value was not told: word=" + Long.toHexString(word));
+                values.get(word), () -> "no cluster process published the value with hash " + Long.toHexString(word));
     }
 }

@@ -2,15 +2,17 @@ package dev.ironwright.explorer.cluster;
 
 import java.util.List;
 
-/// What came of merging a partition of the next level.
+/// The result of merging one partition of the next level in a distributed search.
 ///
-/// Of classes of the JDK alone: Spark has another version of Guava, which reads no array of this one.
+/// Uses JDK collections, because Spark's version of Guava cannot deserialize this version's
+/// arrays.
 ///
-/// @param found the new states
-/// @param byAction how many of them each action led to, behind those that no action did
-/// @param leftOut how many states each constraint left out
-/// @param bytes of files that were written
-/// @param expanded what was told by those who found the states
+/// @param found the number of new states
+/// @param byAction the number of new states per action, preceded by the number that no action
+///   produced
+/// @param leftOut the number of states pruned per constraint
+/// @param bytes the size of the files written
+/// @param expanded the reports of the expansion tasks
 public record Merged(
         long found, List<Long> byAction, List<Long> leftOut, long bytes, List<Expanded> expanded) {
 

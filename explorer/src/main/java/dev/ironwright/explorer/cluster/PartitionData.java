@@ -2,8 +2,9 @@ package dev.ironwright.explorer.cluster;
 
 import java.io.Serializable;
 
-/// Bytes on their way to who merges a partition: states, or what was counted while they were found.
+/// A serialized block of states, or of statistics, sent to the process that merges a partition
+/// of a distributed search.
 ///
-/// @param to the partition
+/// @param to the destination partition
 @SuppressWarnings("ArrayRecordComponent")
 public record PartitionData(int to, boolean states, byte[] content) implements Serializable {}

@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 
-/// Merges what was found for a partition: keeps the states that no level had before.
+/// Removes duplicates from the successors sent to one partition of a distributed search, and
+/// writes the new states to the next level's files.
 public final class PartitionMerge {
 
     /// A block with so many states is written.
@@ -28,10 +29,10 @@ public final class PartitionMerge {
     private final List<Expanded> expanded = new ArrayList<>();
     private long found;
 
-    /// The fingerprints of a partition.
+    /// The visited fingerprints of one partition.
     ///
-    /// @param before of the states up to the level that is expanded
-    /// @param last takes in those of the next level
+    /// @param before the fingerprints up to the level being expanded
+    /// @param last receives the fingerprints of the next level
     public record Known(HeapSet before, HeapSet last) {}
 
     public PartitionMerge(

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Says what the ids of a state stand for in words that mean the same in every process.
+/// Translates between the process-local ids in a state vector and hashes that are valid in
+/// every process.
 ///
-/// A host's state and variables are one word, a channel one for each message; see [LocalValues]. Slots
-/// are numbered by *columns*: a channel has the slot of its first use, which is another in each process,
-/// and its column by the hosts that it connects.
+/// A host state or a set of variables maps to one hash, and a channel to one hash per message
+/// (see [LocalValues]). Channel slots are allocated in order of first use, so each slot also
+/// maps to a fixed *column*, which for a channel depends only on its two hosts.
 public final class StableStates {
 
     private final Tables tables;

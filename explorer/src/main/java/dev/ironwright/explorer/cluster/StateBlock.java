@@ -15,14 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// States that another process can read.
+/// A batch of states in a format that any process of a cluster can read.
 ///
-/// Ids are private to a process. So a block has numbers of its own for what its states hold, and says
-/// for each what it stands for: a *name*, some words that mean the same everywhere. States are packed
-/// by those numbers; each is known by its fingerprint and that of the state before it.
+/// Value ids are local to a process, so a block has its own dictionary, which maps numbers to
+/// *names*: sequences of process-independent hashes. States are bit-packed using these numbers,
+/// and stored with their own and their predecessor's fingerprint.
 public final class StateBlock {
 
-    /// Tells what the ids of a process or of another block stand for.
+    /// Maps the slots and value ids of a process, or of another block, to process-independent
+    /// identifiers.
     public interface Names {
 
         /// What the slot at this place is for, the same in every process.
@@ -32,7 +33,8 @@ public final class StateBlock {
         ImmutableLongArray name(int place, int id);
     }
 
-    /// What the states hold in one column. Number 0 is what is empty, as a channel is that others never used.
+    /// The dictionary of values for one component of the state vector. Number 0 denotes an
+    /// empty value, such as an unused channel.
     private static final class Column {
         final int number;
         final List<ImmutableLongArray> names = new ArrayList<>();
@@ -108,7 +110,8 @@ public final class StateBlock {
                 });
     }
 
-    /// Adds states whose ids all are of one process or of one other block.
+    /// Adds states from one process or block to this block, caching the translation of their
+    /// ids.
     public final class Adder {
 
         private final Names names;
@@ -180,7 +183,7 @@ public final class StateBlock {
             }
             chunks.add(new Chunk(0, wider));
             if (!chunks.getLast().add(fingerprint, asleep, state, slots)) {
-                throw new IllegalStateException("a state does not fit a layout made for it");
+                throw new IllegalStateException("a state does not fit the bit layout that was widened for it");
             }
         }
     }

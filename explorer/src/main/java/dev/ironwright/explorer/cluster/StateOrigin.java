@@ -2,8 +2,8 @@ package dev.ironwright.explorer.cluster;
 
 import com.google.common.primitives.ImmutableLongArray;
 
-/// What a state's block says of it beside what the state holds: the action that led to it, or the
-/// constraints that leave it out.
+/// Encodes the tag sent with each state in a distributed search: either the action that
+/// produced the state, or the constraints that prune it.
 public final class StateOrigin {
 
     private StateOrigin() {}

@@ -25,8 +25,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Writes values so that another process reads equal ones: Java serialization, in which records need
-/// not say that they are serializable.
+/// Serializes model values for other cluster processes. Extends Java serialization to
+/// `Optional` and to records that do not implement `Serializable`.
 public final class ValueCoding {
 
     private final ClassLoader classes;
@@ -56,9 +56,9 @@ public final class ValueCoding {
         }
     }
 
-    /// A record on its way.
+    /// The serialization proxy for a record.
     ///
-    /// @param type named, since a class is found by the loader of the process that reads it
+    /// @param type the record class, resolved by the class loader of the reading process
     @SuppressWarnings("ArrayRecordComponent")
     private record Written(Class<?> type, @Nullable Object[] components) implements Serializable {
 
@@ -90,11 +90,11 @@ public final class ValueCoding {
 
         private InvalidClassException refused(Throwable cause) {
             return new InvalidClassException(
-                    type.getName(), "a record cannot be made again from its components", cause);
+                    type.getName(), "cannot reconstruct the record from its components", cause);
         }
     }
 
-    /// An `Optional` on its way, which is not serializable either.
+    /// The serialization proxy for an `Optional`.
     private record Perhaps(@Nullable Object value) implements Serializable {
 
         private Object readResolve() {
@@ -179,7 +179,7 @@ public final class ValueCoding {
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
                             new Mistake.Site(type, "", 0, Optional.empty(), Optional.empty()),
-                            "a value cannot be told to another process: class=" + type,
+                            "cannot send a value to other cluster processes, because" + " its class is not serializable: " + type,
                             "Make it a record, or let it implement Serializable.")
                     .asException();
         } catch (IOException e) {
@@ -196,7 +196,7 @@ public final class ValueCoding {
             throw new UncheckedIOException(e);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    "a class of the model is not here: " + e.getMessage(), e);
+                    "a model class is missing from the class path of this process: " + e.getMessage(), e);
         }
     }
 }

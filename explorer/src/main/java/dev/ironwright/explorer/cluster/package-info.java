@@ -1,5 +1,5 @@
-/// What processes that search together tell each other: values, states and finished levels as bytes.
-/// Start at [dev.ironwright.explorer.cluster.StateBlock].
+/// The data exchanged in a distributed search: serialized values, blocks of states and level
+/// files. Start at [StateBlock].
 @NullMarked
 package dev.ironwright.explorer.cluster;
 

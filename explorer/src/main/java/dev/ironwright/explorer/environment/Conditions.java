@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// An environment as the search asks about it: by places of hosts.
+/// The fault and clock state of an [Environment], indexed by host for fast lookup during the
+/// search.
 public final class Conditions {
 
     private final Environment environment;
@@ -44,7 +45,8 @@ public final class Conditions {
         return environment;
     }
 
-    /// True when the host is up and its clock shows this, or need not.
+    /// Returns true if the host is running and its clock matches `tick`, which may be
+    /// [Ticks#ANY].
     public boolean acts(int host, int tick) {
         return up[host] && (tick == Ticks.ANY || ticks[host] == tick);
     }
@@ -53,12 +55,12 @@ public final class Conditions {
         return up[host];
     }
 
-    /// True when a packet from one to the other can be received as far as partitions go.
+    /// Returns true unless a partition blocks packets from one host to the other.
     public boolean connects(int from, int to) {
         return hears == null || hears[to][from];
     }
 
-    /// True when the host is up and one more of its role may crash.
+    /// Returns true if the host is running and its role's crash budget is not exhausted.
     public boolean mayCrash(int host) {
         return mayCrash[host];
     }

@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The environments by id, and what each becomes by what happens in it.
+/// Assigns ids to environment states (crashed hosts, partitions, clocks and fault budgets), and
+/// computes their successors.
 ///
-/// Writers hold the lock of the tables; who came by an id may read what is known of it.
+/// Writers must hold the lock on the transition tables. Reading an existing id needs no lock.
 public final class Environments {
 
     private final Instance instance;
@@ -30,7 +31,7 @@ public final class Environments {
     private final Interner values = new Interner("environment");
     private volatile Conditions[] conditions = new Conditions[16];
 
-    /// Something that may happen, and the environment after it.
+    /// A restart, partition change or clock tick, and the resulting environment state.
     public record Next(Step.Environmental step, Environment after) {}
 
     public Environments(Instance instance) {
@@ -42,7 +43,7 @@ public final class Environments {
         return id(calm(instance));
     }
 
-    /// The environment of a system in which nothing has happened.
+    /// Returns the initial environment, before any fault or tick.
     public static Environment calm(Instance instance) {
         return Environment.initial(instance.setup().faults(), instance.hosts());
     }
@@ -71,7 +72,8 @@ public final class Environments {
         return values.word(id);
     }
 
-    /// What may happen that neither reads nor changes anything but the environment.
+    /// Returns the enabled steps that involve only the environment: restarts, partition changes
+    /// and ticks.
     public List<Next> after(Environment now) {
         var all = new ArrayList<Next>();
         for (var host : now.down()) {
@@ -140,7 +142,7 @@ public final class Environments {
                 new Budget(left.crashes(), left.drops() - 1, left.duplicates(), left.partitions()));
     }
 
-    /// The environment after a packet was doubled.
+    /// Returns the environment after a packet is duplicated.
     public static Environment doubled(Environment now) {
         var left = now.left();
         return with(
@@ -152,7 +154,7 @@ public final class Environments {
         return new Environment(left, now.down(), now.groups(), now.clocks());
     }
 
-    /// What survives when a host in this state crashes; none when hosts of its role do not.
+    /// Returns the crash specification of each role that can crash, by role name.
     public Map<String, Faults.Crashes<?>> crashing() {
         var byRole = new LinkedHashMap<String, Faults.Crashes<?>>();
         for (var role : instance.setup().roles()) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Every partition that there may be, as the groups of an [dev.ironwright.protocols.Environment].
+/// Enumerates the network partitions that a fault model allows, each as a set of host groups.
 record Partitions(List<HostId> hosts, Set<Faults.Partition> kinds) {
 
     Stream<Set<Set<HostId>>> all() {

@@ -4,7 +4,8 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.model.Instance.BoundAction;
 import dev.ironwright.protocols.model.Records;
 
-/// What a clock must show for an action: one that reads a clock is bound once for every tick.
+/// Determines the clock value at which an action instance is enabled. An action that reads a
+/// clock is instantiated once per tick.
 public final class Ticks {
 
     /// Of an action that reads no clock.

@@ -1,4 +1,4 @@
-/// Faults and clocks by id: what may go wrong in a state, and what a clock shows.
+/// Represents faults and clocks during a search: crashes, partitions, fault budgets and ticks.
 /// Start at [Environments].
 @NullMarked
 package dev.ironwright.explorer.environment;

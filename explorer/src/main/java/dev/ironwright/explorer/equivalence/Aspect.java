@@ -3,7 +3,8 @@ package dev.ironwright.explorer.equivalence;
 import java.lang.constant.MethodTypeDesc;
 import java.util.regex.Pattern;
 
-/// A property in which equal values can differ, and how library methods depend on it.
+/// A property that `equals` ignores but model code may observe, such as iteration order. Also
+/// classifies how library methods depend on each property.
 enum Aspect {
     /// The iteration order of a set or map.
     ORDER,
@@ -14,7 +15,8 @@ enum Aspect {
     /// Whether a value is the same object as a constant.
     IDENTITY;
 
-    /// The effect of a library call on the aspect of one operand.
+    /// Whether a library call ignores a hidden property of its operand (such as iteration
+    /// order), passes it to its result, or observes it.
     enum Effect {
         IGNORES,
         PROPAGATES,

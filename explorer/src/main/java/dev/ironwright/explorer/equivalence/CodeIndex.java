@@ -56,7 +56,7 @@ final class CodeIndex {
             Pattern.compile(
                     "(add|put|remove|poll|offer|compute|getAnd|compareAnd).*|.*AndGet|set|merge|push|pop|append|next");
 
-    /// The code of a method.
+    /// A method and its bytecode instructions.
     record Body(MethodModel method, List<CodeElement> code) {
         boolean isStatic() {
             return method.flags().has(AccessFlag.STATIC);
@@ -67,7 +67,7 @@ final class CodeIndex {
         }
     }
 
-    /// An instruction of a method.
+    /// The location of one bytecode instruction in a method.
     record Site(Body body, int index) {
         CodeElement element() {
             return body.code.get(index);

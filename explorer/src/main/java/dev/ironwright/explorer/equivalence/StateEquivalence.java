@@ -33,10 +33,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Two values are equivalent if they are equal and the model's code cannot tell them apart.
+/// Treats two values as the same state if they are equal and the model's code cannot
+/// distinguish them.
 ///
-/// Equal values can still differ in an [Aspect]. The code is analyzed only when the search meets
-/// such a pair. Thread-safe.
+/// Equal values can still differ in an [Aspect], such as iteration order. The bytecode is
+/// analyzed only when the search encounters such a pair. Thread-safe.
 @SuppressWarnings("ReferenceEquality")
 public final class StateEquivalence extends Equivalence<Object> {
 
@@ -57,6 +58,8 @@ public final class StateEquivalence extends Equivalence<Object> {
     private final Map<Class<?>, List<Field>> constants = new ConcurrentHashMap<>();
     private volatile boolean hasDistinguished;
 
+    /// The cache key for whether model code observes a hidden property of a field.
+    ///
     /// @param field null for a collection that is an element of another container
     private record Query(@Nullable Field field, Aspect aspect) {}
 

@@ -30,11 +30,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Follows the value of a field through a model's bytecode, to find out whether the model can
-/// depend on one [Aspect] of it. Any use that is not known to be harmless is an observation.
+/// A data-flow analysis of a model's bytecode that decides whether the model can observe an
+/// [Aspect] of a field, such as its iteration order. Unknown uses conservatively count as
+/// observations.
 final class ValueFlow {
 
-    /// The tracked value after an instruction, below so many words of the operand stack.
+    /// The position of the tracked value after an instruction: `above` words below the top of
+    /// the operand stack.
     private record Operand(Site site, int above) {}
 
     private final CodeIndex code;

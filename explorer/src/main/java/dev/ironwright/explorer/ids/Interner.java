@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Gives equivalent values one dense id, and each id the word that it adds to a fingerprint.
+/// Assigns consecutive ids to distinct values, and gives each id a 64-bit hash (its *word*)
+/// that contributes to state fingerprints.
 ///
-/// Writers hold the lock of the tables; words may be read by anyone who came by the id.
+/// Writers must hold the lock on the transition tables. Reading the hash of an existing id
+/// needs no lock.
 public final class Interner {
 
     private final Map<Object, Integer> ids = new HashMap<>();
@@ -28,7 +30,8 @@ public final class Interner {
     private final long salt;
     private volatile long[] words = new long[16];
 
-    /// @param slot names the slot, so that a value counts differently in each
+    /// @param slot a name that salts the hashes, so that a value hashes differently in each
+    ///   slot
     public Interner(String slot) {
         this(slot, Equivalence.equals());
     }
@@ -40,9 +43,9 @@ public final class Interner {
         salt = StableHash.of(slot);
     }
 
-    /// The id of a value, a new one when it has none yet.
+    /// Returns the id of a value, assigning one if necessary.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when it is null or can change
+    /// @throws dev.ironwright.protocols.model.MistakeException if the value is null or mutable
     public int id(@Nullable Object value) {
         var key = equivalence.wrap(value);
         var known = ids.get(key);
@@ -52,8 +55,8 @@ public final class Interner {
         if (value == null) {
             throw Mistake.malformed(
                     Interner.class,
-                    "a state or message is null: of=" + slot,
-                    "A value that was never set; Optional says that there may be none.");
+                    "a state or message is null in " + slot,
+                    "Initialize the value, or use Optional if it can be absent.");
         }
         int id = values.size();
         long word = freeWord(id, wordOf(value));
@@ -70,8 +73,7 @@ public final class Interner {
         return StableHash.mix(salt ^ StableHash.of(value));
     }
 
-    /// Two values of one class may have the same `hashCode` and so the same hash; with the same word
-    /// they would count as one state.
+    /// Resolves hash collisions, which would otherwise merge distinct states.
     private long freeWord(int id, long wanted) {
         long word = wanted;
         while (!taken.add(word)) {
@@ -81,7 +83,7 @@ public final class Interner {
         return word;
     }
 
-    /// The value behind an id.
+    /// Returns the value with the given id.
     public Object value(int id) {
         return values.get(id);
     }
@@ -95,7 +97,7 @@ public final class Interner {
         return words[id];
     }
 
-    /// True while the value behind an id still hashes as it did when it was interned.
+    /// Returns true if the value still has the hash that it had when it was interned.
     public boolean unchanged(int id) {
         return moved.getOrDefault(id, words[id]) == wordOf(values.get(id));
     }

@@ -3,13 +3,12 @@ package dev.ironwright.explorer.ids;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/// A map from pairs of ids to ids: lock-free reads, one writer at a time.
+/// A map from pairs of non-negative ints to ints, with lock-free reads and one writer at a
+/// time.
 ///
-/// An entry never changes once put, so a reader sees it whole or not at all. Growing copies the
-/// table and publishes the copy; readers of the old one at worst ask again under the lock.
-///
-/// While most pairs of small ids are there, their place is the pair itself; when pairs are few among
-/// many, they are hashed.
+/// Entries are immutable, and resizing publishes a copy, so a stale reader at worst misses an
+/// entry and retries under the lock. Dense keys index a matrix directly; sparse keys are
+/// hashed.
 public final class PairMap {
 
     /// What [#get] gives for a pair that is not there.
@@ -31,7 +30,7 @@ public final class PairMap {
     private int as;
     private int bs;
 
-    /// Either a square with a place for every pair of small ids, or pairs that are hashed.
+    /// The storage of the map: a matrix indexed by both keys, or an open-addressing hash table.
     private static final class Slots {
 
         /// The value of each pair plus 1, by the first id and then the second.
@@ -147,7 +146,7 @@ public final class PairMap {
         }
     }
 
-    /// Told of a pair and its value.
+    /// A callback that receives the two keys and the value of each map entry.
     @FunctionalInterface
     public interface Visitor {
         void visit(int a, int b, int value);

@@ -23,11 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A 64-bit hash of a value's structure: the same in every run, process and machine.
+/// Computes a structural 64-bit hash that is the same in every run, process and machine.
 ///
-/// It covers what states and messages may hold: records, enums, strings, numbers, booleans, and the
-/// immutable collections of the JDK and Guava. Anything that could change is refused by name. Mixing
-/// is the finaliser of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014).
+/// Supports the types allowed in states and messages: records, enums, strings, numbers,
+/// booleans and immutable collections. Mutable types are rejected. The mixing function is the
+/// SplitMix64 finaliser (Steele, Lea and Flood, OOPSLA 2014).
 public final class StableHash {
 
     private static final ClassValue<Shape> SHAPES =
@@ -53,7 +53,7 @@ public final class StableHash {
 
     private StableHash() {}
 
-    /// How the values of a class are hashed.
+    /// The hashing strategy for the instances of a class.
     private sealed interface Shape {
 
         record OfRecord(long name, ImmutableList<RecordComponent> components) implements Shape {}
@@ -68,13 +68,13 @@ public final class StableHash {
 
         record Wrapped() implements Shape {}
 
-        /// A number of more bits than a `hashCode` has.
+        /// Hashes all 64 bits of a `Long` or `Double`, which `hashCode` would fold to 32.
         record Wide(long name) implements Shape {}
 
-        /// A class of the JDK, by how its values are written: their `hashCode` says too little.
+        /// Hashes a JDK value by its string form, because its `hashCode` collides too often.
         record Written(long name) implements Shape {}
 
-        /// By `hashCode`, which the class defines by value.
+        /// Hashes a value with the value-based `hashCode` of its class.
         record Plain(long name) implements Shape {}
 
         record OfEnum(long name) implements Shape {}
@@ -168,7 +168,7 @@ public final class StableHash {
                             ? new Mistake(
                                     Mistake.Kind.MUTABLE_STATE,
                                     Mistake.Site.of(type),
-                                    "a state or message holds what can change: type="
+                                    "a state or message contains the mutable type "
                                             + (type == StableHashSet.class
                                                                     || type == StableHashMap.class
                                                             ? type.getSuperclass()
@@ -180,15 +180,15 @@ public final class StableHash {
                             : new Mistake(
                                     Mistake.Kind.IDENTITY_EQUALS,
                                     Mistake.Site.of(type),
-                                    "a state or message holds an object that is equal to itself"
-                                            + " only: type="
+                                    "a state or message is compared by identity," + " because it contains the type "
                                             + type.getTypeName(),
                                     "Make it a record or an enum, so that equals() and hashCode()"
                                             + " compare values."));
         }
     }
 
-    /// Hashes that some records and enum constants have instead of their own, wherever they occur.
+    /// Overrides the hashes of selected records and enum constants, wherever they occur in a
+    /// value.
     @FunctionalInterface
     public interface Names {
 
@@ -260,7 +260,7 @@ public final class StableHash {
             } catch (MistakeException e) {
                 throw e.mistake().site().member().isEmpty() ? within(component, e.mistake()) : e;
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("component cannot be read: " + component, e);
+                throw new IllegalStateException("cannot read the record component " + component.getName(), e);
             }
         }
         return hash;
@@ -271,7 +271,7 @@ public final class StableHash {
         return new Mistake(
                         mistake.kind(),
                         Mistake.Site.of(record, component.getName()),
-                        "%s component=%s.%s"
+                        "%s in %s.%s"
                                 .formatted(
                                         mistake.what(),
                                         record.getSimpleName(),

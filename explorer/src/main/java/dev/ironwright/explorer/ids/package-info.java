@@ -1,5 +1,5 @@
-/// Dense ids for equal values, maps from ids to ids, and hashes that are the same in every process.
-/// Start at [Interner].
+/// Interning of model values as small integer ids, maps keyed by those ids, and
+/// process-independent hashing. Start at [Interner].
 @NullMarked
 package dev.ironwright.explorer.ids;
 

@@ -4,19 +4,22 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import java.util.List;
 
-/// What an element does in one state of its host.
+/// The outcomes of one local action or packet delivery in one host state, as seen by
+/// partial-order reduction.
 ///
-/// @param moves what may happen, which is more than nothing unless the step fails
-/// @param fails true when the model's code fails
+/// @param moves the possible outcomes
+/// @param fails true if the model's code fails, or reaches a state or packet that is not known
+///   yet
 record Cell(List<Move> moves, boolean fails) {
 
     static final Cell FAILING = new Cell(List.of(), true);
 
-    /// One thing that may happen.
+    /// One outcome of a host's step.
     ///
-    /// @param next the host's next state
-    /// @param sends the packets that are sent, in a form in which what means the same is equal
-    /// @param label all that ghost variables could tell this step by from another of the element
-    /// @param seen true when the ghost variables look at it
+    /// @param next the id of the host's next state
+    /// @param sends the ids of the packets sent, in canonical order
+    /// @param label the action and packets by which ghost variables can distinguish this
+    ///   outcome
+    /// @param seen true if the ghost variables observe the step
     record Move(int next, ImmutableIntArray sends, ImmutableIntArray label, boolean seen) {}
 }

@@ -8,8 +8,11 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/// Partial-order reduction, state by state: chooses which steps to take. One for each worker; what
-/// it chooses depends on the state alone, whoever asks and in whatever order.
+/// Selects the transitions to explore from each state under partial-order reduction, by
+/// choosing the smallest valid stubborn set.
+///
+/// Each worker has its own instance. The choice does not depend on the worker or on the order
+/// of calls.
 public final class Chooser {
 
     private static final int NOT_CHOSEN = -1;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The parts of a state that some claims read.
+/// The hosts, message types and ghost variables that a set of claims reads.
 final class ClaimReads {
 
     private final Instance instance;

@@ -4,15 +4,14 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.List;
 
-/// Claim visibility: which steps claims can notice. The others can be put off.
+/// Determines which host transitions can affect the checked claims. Partial-order reduction may
+/// postpone the others.
 public interface ClaimVisibility {
 
-    /// The claims: nothing else of states or steps is looked at.
+    /// Returns all claims that the search checks.
     List<ClaimType> claims();
 
-    /// True when every claim about states that is broken, and every goal that is met, while a host
-    /// is in one state would still be with the host in another and all else the same.
-    ///
-    /// @param before the id of a state in the local graph, as `after`
+    /// Returns true if changing only this host's state preserves every invariant violation and
+    /// every satisfied goal. `before` and `after` are state ids in the [LocalGraph].
     boolean keeps(int host, int before, int after);
 }

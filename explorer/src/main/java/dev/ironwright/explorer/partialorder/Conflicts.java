@@ -5,12 +5,12 @@ import com.google.common.primitives.ImmutableIntArray;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 
-/// The dependency relation: with which elements of the same host one does not commute, now or
-/// later.
+/// Computes the dependency relation for partial-order reduction: the steps of the same host
+/// with which a step does not commute, now or later.
 ///
-/// Two elements commute in a state when each may follow the other, and both orders leave the host in
-/// the same state and the same packets sent. While others that commute with it go first, an element
-/// stays possible and does in the end what it would have done at once.
+/// Two steps commute if each stays enabled after the other, and both orders produce the same
+/// host state and packets. Postponing a step behind commuting steps therefore does not change
+/// its effect.
 final class Conflicts {
 
     private final LocalGraph graph;
@@ -21,12 +21,12 @@ final class Conflicts {
         this.visibility = visibility;
     }
 
-    /// What must not go before an element for it to do the same later as now.
+    /// The dependencies and visibility of one host step.
     ///
-    /// @param others the elements of the host that conflict with it
-    /// @param seen true when ghost variables may look at it
-    /// @param hidden true when claims about states do not notice whether it has happened
-    /// @param hiddenStep true when claims about steps do not notice it happening
+    /// @param others the steps of the same host that do not commute with it
+    /// @param seen true if ghost variables may observe it
+    /// @param hidden true if it is invisible to state claims
+    /// @param hiddenStep true if it is invisible to step claims
     record Conflict(BitSet others, boolean seen, boolean hidden, boolean hiddenStep) {}
 
     /// With what an element that is possible in this state conflicts.

@@ -10,10 +10,11 @@ import dev.ironwright.protocols.Packet;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Removes dead packets from a state: those that no action will ever receive and no claim reads.
+/// Removes packets that no action can ever receive and no claim reads, so that states differing
+/// only in such packets are merged.
 ///
-/// The receiver skips such a packet in its state and in every one that it may still come to, so what
-/// happens is the same with it and without it. One for each worker.
+/// A packet is dead if its destination ignores it in its current state and in all states
+/// reachable from there. Each worker has its own instance.
 final class DeadPackets {
 
     private final LocalGraph graph;

@@ -6,8 +6,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Remembers what conflicts with an element, and what it takes to enable it.
-///
+/// Caches the conflict sets and necessary enabling sets from which stubborn sets are built.
 /// Shared by all workers.
 final class DependencyCache {
 

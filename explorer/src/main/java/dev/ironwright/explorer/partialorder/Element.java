@@ -6,8 +6,8 @@ import dev.ironwright.protocols.model.Instance.BoundAction;
 import java.util.List;
 import java.util.Optional;
 
-/// What a reduction takes or leaves as a whole: an action that a host takes by itself, or the
-/// delivery of one packet to whatever actions receive it.
+/// The unit that partial-order reduction explores or prunes: either one local action of a host,
+/// or the delivery of one packet to all actions that can receive it.
 ///
-/// @param packet the packet that is delivered; none for a host's own action
+/// @param packet the delivered packet; empty for a local action
 record Element(List<BoundAction> actions, Optional<Packet<?>> packet) {}

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/// The local state graph of one host: its states, what each element does there, and what is still
-/// to come.
+/// The local state graph of one host, used by partial-order reduction to predict the host's
+/// future steps.
 ///
-/// States that lead to each other form a component; what lies ahead is the same for all of them.
+/// The reachable steps and packets are computed once per strongly connected component.
 final class HostGraph {
 
     private final List<Object> states;
@@ -25,12 +25,12 @@ final class HostGraph {
     private final int[] component;
     private final Ahead[] ahead;
 
-    /// What may happen from a state on.
+    /// The steps and packets that are reachable from a host state.
     ///
-    /// @param enabled the elements that do something sooner or later
-    /// @param answered the elements that do not skip sooner or later, though it may change nothing
-    /// @param sent the packets that may be sent
-    /// @param seen the elements that do something which the ghost variables look at
+    /// @param enabled the steps that can eventually have an effect
+    /// @param answered the steps that can eventually be enabled, even without an effect
+    /// @param sent the packets that can be sent
+    /// @param seen the steps that ghost variables can observe
     private record Ahead(BitSet enabled, BitSet answered, BitSet sent, BitSet seen) {}
 
     HostGraph(
@@ -111,7 +111,7 @@ final class HostGraph {
     Cell cell(int state, int element) {
         var cell = cells[state][element];
         if (cell == null) {
-            throw new IllegalStateException("an element does nothing here: element=" + element);
+            throw new IllegalStateException("no outcome is recorded in this host state for step " + element);
         }
         return cell;
     }

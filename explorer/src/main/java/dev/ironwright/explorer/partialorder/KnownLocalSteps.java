@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The local steps known so far: what every known state of a host does with every known packet to
-/// it.
+/// Builds the hosts' local state graphs by evaluating the actions on every combination of known
+/// host state and known packet.
 ///
-/// Runs the model's steps apart from the search's tables, so that nothing that is met here, a step
-/// that fails among it, counts as reached.
+/// Some combinations are unreachable, so results and failures are kept out of the search's
+/// transition tables.
 final class KnownLocalSteps {
 
     private final Instance instance;
@@ -42,7 +42,7 @@ final class KnownLocalSteps {
     private final List<Packet<?>> packets = new ArrayList<>();
     private int asked;
 
-    /// The model asks for more than this is for.
+    /// Thrown when building the local state graphs exceeds the limit on action evaluations.
     static final class TooMuchException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -51,7 +51,7 @@ final class KnownLocalSteps {
         }
     }
 
-    /// What is known of a host.
+    /// The states, steps and outcomes discovered so far for one host.
     private static final class Host {
         final Map<Object, Integer> ids = new HashMap<>();
         final List<Object> states = new ArrayList<>();
@@ -65,7 +65,7 @@ final class KnownLocalSteps {
         final List<Map<Integer, Boolean>> answers = new ArrayList<>();
     }
 
-    /// Something that is not known was met.
+    /// Signals that a step produced a state or packet that the search has not reached yet.
     private static final class UnknownException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -258,7 +258,7 @@ final class KnownLocalSteps {
     private List<? extends Outcome.Move<?>> answer(
             Action<?> action, Object state, Element element, int host) {
         if (asked++ >= mostCells) {
-            throw new TooMuchException("hosts have too many states to look ahead");
+            throw new TooMuchException("the hosts have too many states for dependency analysis");
         }
         return switch (ask(action, state, element, host)) {
             case Outcome.Skip<?> _ -> List.of();

@@ -12,10 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An over-approximation of what each host could ever do, by the states it may reach and the
-/// packets it may be sent.
-///
-/// It is an over-approximation: it holds all that happens in an execution, and more.
+/// The local state graphs of all hosts, for partial-order reduction. They over-approximate real
+/// executions, by assuming that any known packet can arrive in any known host state.
 public final class LocalGraph {
 
     private final Instance instance;
@@ -79,17 +77,17 @@ public final class LocalGraph {
         return hosts.get(host);
     }
 
-    /// The host at this place.
+    /// Returns the host with the given index.
     public HostId id(int host) {
         return instance.hosts().get(host);
     }
 
-    /// How many states a host may come to.
+    /// Returns the number of known states of a host.
     public int states(int host) {
         return hosts.get(host).size();
     }
 
-    /// A state that a host may come to.
+    /// Returns the host state with the given id.
     public Object state(int host, int id) {
         return hosts.get(host).state(id);
     }

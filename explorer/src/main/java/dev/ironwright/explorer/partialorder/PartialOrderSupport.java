@@ -18,7 +18,7 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether partial-order reduction is possible for a protocol at all.
+/// Decides whether partial-order reduction is sound for a model's actions, faults and claims.
 public final class PartialOrderSupport {
 
     /// Claims that are preserved; of no other is it known.
@@ -35,7 +35,7 @@ public final class PartialOrderSupport {
     /// Why all orders of steps must be explored, if they must.
     public static Optional<String> obstacle(Instance instance) {
         if (instance.setup().faults().happen()) {
-            return Optional.of("faults and clocks ask all hosts for one budget");
+            return Optional.of("faults and clocks make the steps of all hosts dependent");
         }
         if (Capacity.of(instance.setup()).isPresent()) {
             return Optional.of("a full channel blocks its sender");
@@ -78,7 +78,7 @@ public final class PartialOrderSupport {
 
     private static String sees(ClaimType claim) {
         return claim.is(Constraint.class)
-                ? "a constraint may cut one order of steps and not the other: " + claim.name()
-                : "a claim may tell the orders of steps apart: " + claim.name();
+                ? "a constraint may prune only one of two equivalent interleavings: " + claim.name()
+                : "a claim may depend on the order of steps: " + claim.name();
     }
 }

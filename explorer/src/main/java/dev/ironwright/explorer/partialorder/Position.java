@@ -7,7 +7,8 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/// A state of the system in the terms of the local graphs. One for each worker; set anew for each state.
+/// A global state translated for stubborn-set computation: each host's local state, deliverable
+/// packets and enabled steps. Each worker reuses one instance.
 final class Position {
 
     private final LocalGraph graph;

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.partialorder;
 
+import com.google.common.base.Throwables;
 import dev.ironwright.explorer.analysis.ReachedValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Packet;
@@ -15,12 +16,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Partial-order reduction, with what is known of hosts; shared by workers.
+/// The state of partial-order reduction shared by all workers: the hosts' local state graphs
+/// and the dependencies derived from them.
 ///
-/// What is left out is right only when all that hosts can do was known from the start of a search. A
-/// search that starts knowing less learns level by level; when it has learnt something, it must be
-/// run again. That a search which learns nothing has missed nothing is argued in
-/// `docs/decisions/0017`: a step beyond what is known counts as one that no other commutes with.
+/// The graphs grow as the search discovers host states and packets. Pruning is sound only if
+/// they were complete from the start, so the search is repeated until they stop growing. A step
+/// that leaves the known graph is treated as dependent on all others. See `docs/decisions/0017`
+/// for the soundness argument.
 public final class Reduction {
 
     private final Tables tables;
@@ -32,18 +34,20 @@ public final class Reduction {
     private boolean learnt;
     private volatile boolean used;
 
-    /// How much to ask.
+    /// Limits on the dependency analysis for partial-order reduction.
     ///
-    /// @param cells how many times steps are asked at most
-    /// @param time how long at a time
+    /// @param cells the maximum number of action evaluations
+    /// @param time the timeout for each round of analysis
     public record Effort(int cells, Duration time) {
         public static final Effort DEFAULT = new Effort(1 << 23, Duration.ofSeconds(60));
     }
 
-    /// What follows from what is known.
+    /// A snapshot of the hosts' local state graphs, with the visibility and dependencies
+    /// derived from them.
     record Known(LocalGraph graph, Visibility visibility, DependencyCache prospects) {}
 
-    /// Learning was given up.
+    /// Thrown when dependency analysis fails or exceeds its limits, so that the search must run
+    /// without partial-order reduction.
     public static final class LearningException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -109,15 +113,15 @@ public final class Reduction {
         try {
             return found.get(effort.time.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            throw new LearningException("it takes too long to learn what hosts can do");
+            throw new LearningException("the dependency analysis timed out");
         } catch (ExecutionException e) {
             throw new LearningException(
                     e.getCause() instanceof KnownLocalSteps.TooMuchException tooMuch
                             ? String.valueOf(tooMuch.getMessage())
-                            : "what hosts can do cannot be learnt: " + e.getCause());
+                            : "the dependency analysis failed: " + Throwables.getRootCause(e).getClass().getSimpleName());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new LearningException("learning was interrupted");
+            throw new LearningException("the dependency analysis was interrupted");
         }
     }
 

@@ -7,9 +7,10 @@ import dev.ironwright.protocols.Network;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/// Packets that are sent, by id: what leaves the same in the network is equal.
+/// Normalizes sequences of sent packet ids, so that sequences with the same effect on the
+/// network are equal.
 ///
-/// @param channel the channel of a packet, which has an order where the network keeps one
+/// @param channel maps a packet to its channel, within which an ordered network preserves order
 record SentPackets(Network network, IntUnaryOperator channel) {
 
     ImmutableIntArray of(IntStream packets) {

@@ -22,7 +22,7 @@ final class StrongComponents {
     private int height;
     private int next = 1;
 
-    /// The edges of a graph.
+    /// Enumerates the successors of a graph node.
     @FunctionalInterface
     interface Edges {
         void forEach(int node, IntConsumer visitor);

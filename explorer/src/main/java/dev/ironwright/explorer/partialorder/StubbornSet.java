@@ -7,11 +7,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
-/// A stubborn set: a set of elements that is enough to explore, closed step by step.
+/// Computes a stubborn set: a subset of steps that is sufficient to explore from a state
+/// (Valmari, LNCS 483).
 ///
-/// An element that is possible brings all that conflicts with it; one that is not brings elements of
-/// which one must come before it can be. So whatever else happens leaves the possible ones possible,
-/// and they lead to the same states before it as after it (stubborn sets: Valmari, LNCS 483).
+/// The set is the closure of one seed step. An enabled step adds all steps that conflict with
+/// it, and a disabled step adds a necessary enabling set. Steps outside the set therefore
+/// commute with its enabled steps and cannot disable them.
 final class StubbornSet {
 
     private final LocalGraph graph;

@@ -10,7 +10,8 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.function.Predicate;
 
-/// Says which moves of hosts the claims may notice.
+/// Decides whether a host step or a packet loss is visible to the checked claims, which
+/// restricts partial-order reduction.
 final class Visibility {
 
     private final LocalGraph graph;

@@ -1,5 +1,5 @@
-/// Partial-order reduction: which steps of a state can wait, because those that need not wait lead to
-/// the same verdict. Start at [PartialOrderSupport].
+/// Partial-order reduction with stubborn sets, which prunes interleavings that cannot change
+/// the verdict. Start at [Reduction].
 @NullMarked
 package dev.ironwright.explorer.partialorder;
 

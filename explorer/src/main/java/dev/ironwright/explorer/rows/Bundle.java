@@ -2,10 +2,8 @@ package dev.ironwright.explorer.rows;
 
 import java.util.List;
 
-/// Rows that are found together, and their *moves*: the transitions that may lead to another state.
-///
-/// The search looks at moves one after the other for each state, so what does not depend on the
-/// state lies side by side here, whichever row it is from.
+/// Several transition-table rows flattened into parallel arrays for the inner loop of the
+/// search. The arrays list the *moves*: the transitions that may change the state.
 public final class Bundle {
 
     private final Row[] rows;
@@ -20,7 +18,7 @@ public final class Bundle {
     private final long[] changes;
     private final boolean[] open;
 
-    /// @param all in the order in which their transitions are numbered; empty ones are left out
+    /// @param all the rows in transition order; empty rows are ignored
     public Bundle(List<Row> all) {
         rows = all.stream().filter(row -> row.size > 0).toArray(Row[]::new);
         ordinals = new int[rows.length];
@@ -57,7 +55,7 @@ public final class Bundle {
         open[move] = row.changesMore(transition);
     }
 
-    /// The rows that are not empty.
+    /// Returns the number of non-empty rows.
     public int rows() {
         return rows.length;
     }
@@ -66,47 +64,48 @@ public final class Bundle {
         return rows[i];
     }
 
-    /// The place of a row's first transition among all.
+    /// Returns the index of a row's first transition in this bundle.
     public int ordinal(int i) {
         return ordinals[i];
     }
 
-    /// How many transitions all rows have together.
+    /// Returns the total number of transitions.
     public int size() {
         return size;
     }
 
-    /// How many of them may lead to another state.
+    /// Returns the number of transitions that may change the state.
     public int moves() {
         return moves;
     }
 
-    /// The row that a move is of.
+    /// Returns the row that contains a move.
     public Row rowAt(int move) {
         return rows[moveRows[move]];
     }
 
-    /// The place of a move among all transitions.
+    /// Returns a move's index among the transitions of this bundle.
     public int ordinalAt(int move) {
         return ordinals[moveRows[move]] + transitions[move];
     }
 
-    /// The place of a move among the transitions of its row.
+    /// Returns a move's index among the transitions of its row.
     public int transition(int move) {
         return transitions[move];
     }
 
-    /// True when the host that moves is in this set of bits.
+    /// Returns true if the acting host is in the given sleep set.
     public boolean sleeps(int move, long asleep) {
         return (hosts[move] & asleep) != 0;
     }
 
-    /// What a move does to the fingerprint of every state.
+    /// Returns the state-independent part of a move's fingerprint delta.
     public long change(int move) {
         return changes[move];
     }
 
-    /// True when it does more, which depends on the state; see [Tables#changeBeyond].
+    /// Returns true if the delta also has a state-dependent part, from sends or ghost
+    /// variables.
     public boolean isOpen(int move) {
         return open[move];
     }

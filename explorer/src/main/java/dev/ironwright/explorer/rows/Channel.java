@@ -23,10 +23,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// The packets from one host to another: every content that was reached, by id, 0 being empty.
+/// Interns the contents of the network channel from one host to another. Id 0 is the empty
+/// channel.
 ///
-/// A content is a sorted set, a sorted multiset or a queue of message ids, as the network has it,
-/// and is kept once however many states hold it.
+/// Depending on the network, a content is a set, a multiset or a queue of message ids. Each is
+/// stored once and shared by all states.
 public final class Channel {
 
     private final int slot;
@@ -54,13 +55,13 @@ public final class Channel {
     private final long salt;
     private volatile long[] words = new long[16];
 
-    /// What all channels share.
+    /// The configuration shared by all network channels of a model.
     ///
-    /// @param ticks how many a clock can show
+    /// @param ticks the number of possible clock values
     record Setting(List<HostId> hosts, Network network, int ticks, StateEquivalence equivalence) {}
 
-    /// @param received the messages that some action of the receiving host takes
-    /// @param newKind told when a message of another type than all before is sent here
+    /// @param received tests whether some action of the destination can receive a message
+    /// @param newKind called when a message type is first sent on this channel
     Channel(
             int slot,
             int from,
@@ -88,12 +89,12 @@ public final class Channel {
         return slot;
     }
 
-    /// The place of the sending host.
+    /// Returns the index of the sending host.
     public int from() {
         return from;
     }
 
-    /// The place of the receiving host.
+    /// Returns the index of the receiving host.
     public int to() {
         return to;
     }
@@ -103,17 +104,17 @@ public final class Channel {
         return contents.get(content).stream().<Packet<?>>mapToObj(packets::get).toList();
     }
 
-    /// The rows of the receiving host's states and this channel's contents.
+    /// Returns the delivery rows, keyed by receiver state and channel content.
     public RowMap rows() {
         return rows;
     }
 
-    /// The same for the actions that read a clock, when it shows this.
+    /// Returns the delivery rows of the actions that read this clock value.
     public RowMap rows(int tick) {
         return clocked.get(tick);
     }
 
-    /// The rows of this channel's contents and the environment's states.
+    /// Returns the drop and duplication rows, keyed by channel content and environment.
     public RowMap disturbed() {
         return disturbed;
     }
@@ -165,12 +166,13 @@ public final class Channel {
         return bundles.size() - 1;
     }
 
-    /// The content after a bundle was sent, or [PairMap#ABSENT] when it was not asked for yet.
+    /// Returns the cached content after sending a bundle, or [PairMap#ABSENT].
     public int afterSending(int content, int bundle) {
         return after.get(content, bundle);
     }
 
-    /// Finds out the content after a bundle was sent. Callers hold the lock of the tables.
+    /// Computes and caches the content after sending a bundle. The caller must hold the lock on
+    /// the tables.
     public int computeAfterSending(int content, int bundle) {
         int known = after.get(content, bundle);
         if (known != PairMap.ABSENT) {
@@ -182,7 +184,7 @@ public final class Channel {
         return id;
     }
 
-    /// A word for the messages of a bundle.
+    /// Returns a hash of the messages in a bundle.
     public long wordOfBundle(int bundle) {
         long word = salt;
         var sent = bundles.get(bundle);
@@ -199,7 +201,7 @@ public final class Channel {
         return network.consumes() ? grown.sorted() : grown.sorted().distinct();
     }
 
-    /// The content without the packet at this place of it.
+    /// Returns the content with the packet at this index removed.
     public int without(int content, int place) {
         var all = contents.get(content);
         var rest = ImmutableIntArray.builder(all.length() - 1);
@@ -211,7 +213,7 @@ public final class Channel {
         return content(rest.build());
     }
 
-    /// The content with the packet at this place of it twice, one copy after the other.
+    /// Returns the content with the packet at this index duplicated.
     public int twice(int content, int place) {
         var all = contents.get(content);
         var more = ImmutableIntArray.builder(all.length() + 1);
@@ -220,7 +222,7 @@ public final class Channel {
         return content(more.build());
     }
 
-    /// The content with only the packets that are wanted.
+    /// Returns the content restricted to matching packets.
     int only(int content, Predicate<Packet<?>> wanted) {
         var kept = packets(content).stream().filter(wanted);
         return contentOf(kept.<Message>map(Packet::message).toList());
@@ -280,8 +282,8 @@ public final class Channel {
         return taken.length() == content.length() ? id : content(taken);
     }
 
-    /// The content that decides what can be received: where delivery does not consume, packets that
-    /// no action of the receiving host takes are left out.
+    /// Returns the part of a content that affects delivery. On a duplicating network, this
+    /// excludes packets that no action of the destination can receive.
     public int whatMatters(int content) {
         return matters[content];
     }
@@ -312,7 +314,8 @@ public final class Channel {
         return known[after] - known[before];
     }
 
-    /// The content that holds what was sent as a bundle and nothing else. Callers hold the lock.
+    /// Returns the content that consists of exactly one bundle. The caller must hold the lock
+    /// on the tables.
     public int contentOfBundle(int bundle) {
         return content(ImmutableIntArray.copyOf(tidy(bundles.get(bundle).stream())));
     }

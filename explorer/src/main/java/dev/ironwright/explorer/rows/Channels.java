@@ -7,7 +7,8 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The channels that ever carried a packet, in the order of their first use.
+/// Creates the network channels between hosts on demand, and assigns their state-vector slots
+/// in order of first use.
 public final class Channels {
 
     private final Channel.Setting setting;
@@ -17,7 +18,7 @@ public final class Channels {
     private volatile Channel[] all = new Channel[0];
     private final AtomicInteger kinds = new AtomicInteger();
 
-    /// Says whether some action of a host takes a message.
+    /// Tests whether a host has an action that can receive a message.
     @FunctionalInterface
     public interface Receives {
         boolean test(int host, Message message);
@@ -41,12 +42,13 @@ public final class Channels {
         return all;
     }
 
-    /// See [Tables#kinds].
+    /// Returns the number of distinct pairs of channel and message type used so far.
     public int kinds() {
         return kinds.get();
     }
 
-    /// The channel from one host to another, made when first asked for. Callers hold the lock.
+    /// Returns the channel between two hosts, creating it if necessary. The caller must hold
+    /// the lock on the tables.
     public Channel between(int from, int to) {
         if (between[from][to] == null) {
             var channel =

@@ -4,12 +4,12 @@ import dev.ironwright.explorer.Step;
 
 import java.util.Optional;
 
-/// A step as the tables know it: shared by all states in which the same thing happens.
+/// A [Step] with an id, shared by all global states in which the same local transition occurs.
 ///
-/// @param id dense, for the table of what the ghost variables make of it
-/// @param action the place of the action's type in the model, or -1 for a step of the network
-/// @param step the same as a value
-/// @param moved the state that the action moves, before it
+/// @param id a dense id, used to cache ghost-variable updates
+/// @param action the index of the action type in the model, or -1 for an environment step
+/// @param step the step as it appears in traces
+/// @param moved the state of the acting host, or the shared variables, before the step
 public record Event(int id, int action, Step step, Optional<Object> moved) {
 
     public Event(int id, int action, Step step) {

@@ -18,15 +18,15 @@ import dev.ironwright.protocols.model.Instance.BoundAction;
 import java.util.List;
 import java.util.Optional;
 
-/// One cell: what an action answered, as values and by ids.
+/// The cached result of evaluating one action on one input: a *cell* of the transition tables.
 ///
-/// @param key what it is keyed by
-/// @param state the host's state, or the shared variables when no host acts
-/// @param read the packet, inbox or shared variables that were read, or the action's own state again
-/// @param outcome what the search took of the answer
-/// @param moves what may happen, by ids; empty when the action was skipped
-/// @param reason the id of the reason for which it was skipped, or -1
-/// @param answer what the action answered
+/// @param key the ids of the action and its input
+/// @param state the host's state, or the shared variables if no host acts
+/// @param read the packet, inbox or shared variables read; otherwise the same as `state`
+/// @param outcome the result after applying step constraints
+/// @param moves the outcomes as ids; empty if the action is disabled
+/// @param reason the id of the reason why the action is disabled, or -1
+/// @param answer the result before applying step constraints
 public record LocalCell(
         Key key,
         BoundAction action,
@@ -37,14 +37,14 @@ public record LocalCell(
         int reason,
         Outcome<?> answer) {
 
-    /// The same cell, of an action that answered more than the search takes.
+    /// Returns a copy with the given unconstrained result.
     public LocalCell answering(Outcome<?> whole) {
         return new LocalCell(key, action, state, read, outcome, moves, reason, whole);
     }
 
-    /// The cell as values.
+    /// Converts this cell to model values.
     ///
-    /// @param hosts those of the instance
+    /// @param hosts the hosts of the instance
     public Cell asValue(List<HostId> hosts) {
         boolean readsMore =
                 switch (action.action()) {
@@ -65,15 +65,15 @@ public record LocalCell(
                 answer);
     }
 
-    /// Which action was asked, and what it read.
+    /// The cache key of an action evaluation.
     ///
-    /// @param action the place of the action in the instance
-    /// @param host the place of the host, or -1
-    /// @param state the id of its state, or of the shared variables when no host acts
-    /// @param read the id of what else was read, unique among all that this action reads
+    /// @param action the action's index in the instance
+    /// @param host the host's index, or -1
+    /// @param state the id of the host's state, or of the shared variables if no host acts
+    /// @param read the id of the action's other input, unique for this action
     public record Key(int action, int host, int state, long read) {
 
-        /// All bits count: there are many keys of few states, and as many of few packets.
+        /// Mixes all bits, because many keys share the same state or packet.
         @Override
         public int hashCode() {
             long where = (long) state << Integer.SIZE | (long) action << Short.SIZE | host + 1;
@@ -81,10 +81,10 @@ public record LocalCell(
         }
     }
 
-    /// One thing that may happen.
+    /// One outcome of an action, expressed as value ids.
     ///
     /// @param next the id of the next state of the host, or of the shared variables
-    /// @param shared the id of what is written to the shared variables, or -1
-    /// @param sends channels' slots and bundles, in pairs
+    /// @param shared the id written to the shared variables, or -1
+    /// @param sends pairs of a channel slot and the id of the messages sent on it
     public record LocalMove(int next, int shared, ImmutableIntArray sends, Event event) {}
 }

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/// All that can happen to one combination of ids that some action reads: a list of transitions.
+/// A row of the transition tables: the transitions enabled by one combination of inputs, such
+/// as a host state and a channel content.
 ///
-/// Packed, because the search reads nothing else: a transition is a run of ints in `code` (see the
-/// offsets below) and the difference in fingerprint of what the row's own slots change.
+/// Rows are packed for the inner loop of the search. Each transition is a sequence of ints in
+/// `code`, at the offsets defined below, and a precomputed fingerprint delta for the slots that
+/// the row reads.
 public final class Row {
 
     /// The next id of the host's slot, or -1.
@@ -42,10 +44,10 @@ public final class Row {
     /// The slot of the other host that takes part, or of the shared variables.
     public final int other;
 
-    /// True when an action over an inbox acts.
+    /// True if the row's action reads an inbox.
     public final boolean inbox;
 
-    /// True when it was there before and had been forgotten.
+    /// True if the row was rebuilt after eviction.
     public final boolean again;
 
     public final int size;
@@ -57,7 +59,7 @@ public final class Row {
     /// The transitions that may lead to another state: those that change something or send.
     final int[] moving;
 
-    /// The cells that answered with a reason why not.
+    /// The cells of the disabled actions.
     public final LocalCell[] skipped;
 
     /// All cells that the row was built from.
@@ -142,7 +144,7 @@ public final class Row {
         return many == size ? found : Arrays.copyOf(found, many);
     }
 
-    /// Told by ids, since two words may be equal.
+    /// Compares ids rather than hashes, which may collide.
     private boolean writes(int transition) {
         int at = start[transition];
         return code[at + HOST] >= 0
@@ -157,7 +159,7 @@ public final class Row {
         return code[start[transition] + SENDS] > 0 || observed;
     }
 
-    /// This row and no other.
+    /// Returns a bundle that contains only this row.
     public Bundle alone() {
         var known = alone;
         if (known == null) {
@@ -167,7 +169,7 @@ public final class Row {
         return known;
     }
 
-    /// A word for what the transitions do.
+    /// Returns a hash of the transitions' effects.
     public long word() {
         long word = size;
         for (long change : delta) {
@@ -176,12 +178,12 @@ public final class Row {
         return word;
     }
 
-    /// Dense, for counting how often the row was used.
+    /// Returns the dense id that indexes coverage counters.
     public int id() {
         return id;
     }
 
-    /// The host that acts, or that the packets are for which are lost; -1 when there is none.
+    /// Returns the acting host or the destination of dropped packets, or -1 if there is none.
     public int host() {
         return host;
     }
@@ -201,12 +203,12 @@ public final class Row {
         return moving[i];
     }
 
-    /// What happens in a transition.
+    /// Returns the event of a transition.
     public Event event(int transition) {
         return events[transition];
     }
 
-    /// Says that another state has this row too.
+    /// Marks this row as reused, which protects it from eviction.
     public void meet() {
         if (!met) {
             met = true;
@@ -217,7 +219,7 @@ public final class Row {
         return met;
     }
 
-    /// What each use of it counts for.
+    /// Returns the coverage that each use of this row contributes.
     public RowUse use() {
         var enabled = ImmutableIntArray.builder(size);
         for (var event : events) {
@@ -232,19 +234,19 @@ public final class Row {
         return new RowUse(enabled.build(), reasons.build());
     }
 
-    /// What a transition writes to the slots: an id each, or -1 for what stays.
+    /// The value ids that a transition writes to the state vector; -1 leaves a slot unchanged.
     ///
-    /// @param sends channels' slots and bundles, in pairs
+    /// @param sends pairs of a channel slot and the id of the messages sent on it
     public record Target(
             int host, int channel, int shared, int environment, ImmutableIntArray sends) {
 
-        /// What a step of the environment writes.
+        /// Returns the target of an environment step.
         public static Target of(int host, int channel, int environment) {
             return new Target(host, channel, -1, environment, ImmutableIntArray.of());
         }
     }
 
-    /// Collects the transitions of a row.
+    /// Accumulates transitions and packs them into a [Row].
     public static final class Builder {
         private final int host;
         private final int channel;
@@ -261,28 +263,28 @@ public final class Row {
         private final List<LocalCell> skipped = new ArrayList<>();
         private final List<LocalCell> cells = new ArrayList<>();
 
-        /// @param host the slot of the host that acts, or -1
-        /// @param channel the slot of the channel that is read, or -1
-        /// @param other the slot of what else may be written
+        /// @param host the slot of the acting host, or -1
+        /// @param channel the slot of the channel read, or -1
+        /// @param other the slot of the partner host or the shared variables
         public Builder(int host, int channel, int other) {
             this.host = host;
             this.channel = channel;
             this.other = other;
         }
 
-        /// Says that ghost variables may change with every transition.
+        /// Declares that any transition may change the ghost variables.
         public Builder observed() {
             observed = true;
             return this;
         }
 
-        /// Says that the row was there before.
+        /// Marks the row as rebuilt after eviction.
         public Builder again() {
             again = true;
             return this;
         }
 
-        /// Says that an action over an inbox acts.
+        /// Declares that the row's action reads an inbox.
         public Builder overInbox() {
             inbox = true;
             return this;
@@ -313,7 +315,7 @@ public final class Row {
             code[codeSize++] = word;
         }
 
-        /// Says that the row holds what this cell answered.
+        /// Records a cell from which the row is built.
         public void holds(LocalCell cell) {
             cells.add(cell);
             if (cell.reason() >= 0) {
@@ -321,7 +323,7 @@ public final class Row {
             }
         }
 
-        /// What the row holds the answers of.
+        /// Returns the cells recorded so far.
         public List<LocalCell> cells() {
             return cells;
         }

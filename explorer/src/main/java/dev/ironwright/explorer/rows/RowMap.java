@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.invoke.VarHandle;
 
-/// The rows by the pair of ids that each is about: lock-free reads, one writer at a time.
+/// Maps pairs of value ids to transition-table rows, with lock-free reads and one writer at a
+/// time.
 ///
-/// Rows of small ids lie in a square, found by nothing but their ids. Whoever sees a row there sees
-/// all that was put before it, and who does not see it yet asks again under the lock.
+/// Small ids index a matrix directly. Memory fences publish rows safely, and a reader that
+/// misses a row retries under the lock.
 public final class RowMap {
 
-    /// A square may have this many places for each row there is.
+    /// The maximum number of matrix entries per stored row.
     private static final int SPARSEST = 8;
 
     private static final int SMALL = 1 << 10;
@@ -39,7 +40,6 @@ public final class RowMap {
             return a < aLimit && b < bLimit;
         }
 
-        /// A copy that has room for these ids.
         Square widened(int aBits, int bBits) {
             var wider = new Square(aBits, bBits);
             for (int i = 0; i < rows.length; i++) {
@@ -49,7 +49,7 @@ public final class RowMap {
         }
     }
 
-    /// The row, when it is there and its ids are small.
+    /// Returns the row if it is in the matrix, otherwise null.
     public @Nullable Row get(int a, int b) {
         var known = square;
         var row = known.encloses(a, b) ? known.rows[a << known.bBits | b] : null;
@@ -62,19 +62,19 @@ public final class RowMap {
         return ids.get(a, b);
     }
 
-    /// Tells of every pair and the id of its row. Callers hold the lock of the tables.
+    /// Visits each key pair and its row id. The caller must hold the lock on the tables.
     public void forEach(PairMap.Visitor visitor) {
         ids.forEach(visitor);
     }
 
-    /// Takes a row away, but not its id. Callers hold the lock of the tables.
+    /// Evicts a row but retains its id. The caller must hold the lock on the tables.
     public void forget(int a, int b) {
         if (square.encloses(a, b)) {
             square.rows[a << square.bBits | b] = null;
         }
     }
 
-    /// Puts a row that is not there, or no longer. Callers hold the lock of the tables.
+    /// Adds a new or previously evicted row. The caller must hold the lock on the tables.
     public void put(int a, int b, Row row) {
         if (ids.get(a, b) == PairMap.ABSENT) {
             ids.put(a, b, row.id);

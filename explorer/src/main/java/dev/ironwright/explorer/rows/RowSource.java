@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// A part of a state that has a row of its own.
+/// Looks up the transition-table row for one part of a state, such as a host and an incoming
+/// channel, and declares the state-vector slots on which that row depends.
 public final class RowSource {
 
     private final int[] slots;
@@ -15,7 +16,7 @@ public final class RowSource {
     private final int sender;
     private final int partner;
 
-    /// Finds the row of a state; null when nothing can happen there and nobody needs to know why.
+    /// Returns the transition-table row for a state, or null if no action applies.
     @FunctionalInterface
     public interface Finder {
         @Nullable Row row(int[] state);
@@ -33,24 +34,25 @@ public final class RowSource {
         this.partner = partner;
     }
 
-    /// The same, with the host that acts.
+    /// Returns a copy with the given acting host.
     public RowSource by(int acting) {
         return new RowSource(slots, finder, acting, sender, partner);
     }
 
-    /// The same, with the host from which a packet is received.
+    /// Returns a copy with the given sending host.
     public RowSource from(int sending) {
         return new RowSource(slots, finder, host, sending, partner);
     }
 
-    /// The same, with another host that takes part.
+    /// Returns a copy with the given partner host.
     public RowSource with(int other) {
         return new RowSource(slots, finder, host, other, other);
     }
 
-    /// The same where the environment lets the host act, and the packet arrive.
+    /// Returns a source that has no row while a crash, a partition or the clock prevents the
+    /// step.
     ///
-    /// @param tick what the host's clock must show, or [Ticks#ANY]
+    /// @param tick the required clock value, or `Ticks.ANY`
     public RowSource within(Environments environments, int slot, int tick) {
         if (host < 0) {
             return this;
@@ -76,12 +78,12 @@ public final class RowSource {
         return host;
     }
 
-    /// The number of slots that decide which row it is.
+    /// Returns the number of slots on which the row depends.
     public int slots() {
         return slots.length;
     }
 
-    /// One of the slots that decide.
+    /// Returns the `i`-th slot on which the row depends.
     public int slot(int i) {
         return slots[i];
     }

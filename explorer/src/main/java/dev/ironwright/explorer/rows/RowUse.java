@@ -2,9 +2,9 @@ package dev.ironwright.explorer.rows;
 
 import com.google.common.primitives.ImmutableIntArray;
 
-/// What a row adds to the coverage of each state that has it: which actions can happen, and which
-/// not and why.
+/// The coverage contributed by each use of a transition-table row: its enabled and disabled
+/// actions.
 ///
-/// @param enabled the place in the model of each transition's action
-/// @param skipped the place in the instance of each skipped action and its reason's id, in pairs
+/// @param enabled the action type index of each transition
+/// @param skipped pairs of a disabled action's index in the instance and the id of its reason
 public record RowUse(ImmutableIntArray enabled, ImmutableIntArray skipped) {}

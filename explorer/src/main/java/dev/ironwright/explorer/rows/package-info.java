@@ -1,5 +1,5 @@
-/// What can happen to one combination of ids: the rows of the local transition tables, and the channels between hosts.
-/// Start at [Row].
+/// The data structures of the transition tables: cached action results ([LocalCell]), packed
+/// transition lists ([Row]) and interned network contents ([Channel]).
 @NullMarked
 package dev.ironwright.explorer.rows;
 

@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/// Explores level by level, so that whatever is found first is as near as anything can be.
+/// Parallel breadth-first search, which finds shortest counterexamples.
 ///
-/// A level is always finished before it is judged: what is reported does not depend on the number
-/// of workers, nor on which of them was faster.
+/// Each level is completed before its violations are reported, so the result does not depend on
+/// the number of workers or on their scheduling.
 final class BreadthFirst implements SearchAlgorithm {
 
     private final Tables tables;
@@ -55,12 +55,12 @@ final class BreadthFirst implements SearchAlgorithm {
     private Progress.Phase phase = Progress.Phase.INITIAL_STATES;
     private int depth;
 
-    /// How many states there are up to each level.
+    /// The cumulative number of states at each level.
     private final List<Long> totals = new ArrayList<>();
 
     private volatile boolean over;
 
-    /// @throws CheckpointException when it is to be saved or brought back, and cannot be
+    /// @throws CheckpointException if the checkpoint cannot be created or resumed
     BreadthFirst(
             Tables tables,
             Monitor monitor,
@@ -70,7 +70,6 @@ final class BreadthFirst implements SearchAlgorithm {
         this(tables, monitor, plan, control, listener, StateReduction.of(tables, monitor, plan));
     }
 
-    /// @param reduction which states are kept
     BreadthFirst(
             Tables tables,
             Monitor monitor,
@@ -116,7 +115,7 @@ final class BreadthFirst implements SearchAlgorithm {
             levels(pool);
             save();
         } catch (CutException _) {
-            // The verdict says which limit it was.
+            // The limit is already recorded and appears in the verdict.
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
@@ -190,7 +189,7 @@ final class BreadthFirst implements SearchAlgorithm {
         }
     }
 
-    /// Expands what is left of the level; false when something cuts it.
+    /// Expands the rest of the level. Returns false if a limit or a model error stops it.
     private boolean finish(WorkerPool pool) {
         while (!level.exhausted()) {
             layout = expand(pool);
@@ -210,7 +209,6 @@ final class BreadthFirst implements SearchAlgorithm {
         depth += queued() > 0 ? 1 : 0;
     }
 
-    /// True when workers are to pause because it is time to save.
     private boolean pausing() {
         return saver.isPresent() && saver.get().due();
     }
@@ -247,7 +245,7 @@ final class BreadthFirst implements SearchAlgorithm {
         return widest;
     }
 
-    /// Enters the initial states, or all that was saved.
+    /// Adds the initial states, or restores the states of a checkpoint.
     private void enter(WorkerPool pool) {
         var saved = saver.flatMap(CheckpointSaver::saved);
         if (saved.isPresent()) {
@@ -284,8 +282,8 @@ final class BreadthFirst implements SearchAlgorithm {
         layout = layout.or(chunk.layout());
     }
 
-    /// Limits are looked at by [#tick] meanwhile. How many states there may be cuts no initial states:
-    /// which of them had been counted by then would be chance.
+    /// The state limit does not apply to initial states, because the subset counted before
+    /// reaching it would be arbitrary. [#tick] checks the limits concurrently.
     private boolean uncut() {
         return limits.met().filter(limit -> limit != Limit.STATES).isEmpty();
     }
@@ -313,7 +311,7 @@ final class BreadthFirst implements SearchAlgorithm {
         return writer.close();
     }
 
-    /// Asked by every worker after each chunk; once it says no, the verdict says why.
+    /// Called by every worker after each chunk.
     private boolean goOn() {
         return withinLimits() && !pausing() && findings.failure().isEmpty();
     }
@@ -324,7 +322,7 @@ final class BreadthFirst implements SearchAlgorithm {
         return !over && limits.met().isEmpty();
     }
 
-    /// Called about ten times a second while workers work.
+    /// Called about ten times per second while the workers run.
     private void tick() {
         limits.look();
         snapshot();
@@ -339,7 +337,7 @@ final class BreadthFirst implements SearchAlgorithm {
         return initialDistinct + sum(Worker::distinct);
     }
 
-    /// The states that were found and are not expanded.
+    /// Returns the number of states found but not yet expanded.
     private long queued() {
         return distinct() - sum(Worker::expanded);
     }

@@ -6,10 +6,10 @@ import dev.ironwright.explorer.store.FingerprintBatch;
 
 import java.util.Arrays;
 
-/// Successors by their fingerprints, before it is known which of them are new.
+/// A batch of successor fingerprints that have not been looked up in the visited set yet.
 ///
-/// Each with where it comes from: a move, the parent's place in the batch, and the place of the
-/// transition among all of the parent.
+/// Each entry records its parent state and transition, so that the successor can be built if it
+/// is new.
 final class Candidates {
 
     private static final int PARENT_SHIFT = 48;
@@ -30,7 +30,6 @@ final class Candidates {
         return batch.size();
     }
 
-    /// Their fingerprints, in the same order.
     FingerprintBatch batch() {
         return batch;
     }
@@ -39,7 +38,7 @@ final class Candidates {
         batch.clear();
     }
 
-    /// Makes room for this many more, so that [#add] need not.
+    /// Ensures capacity for `more` entries, since [#add] does not grow the arrays.
     void reserve(int more) {
         batch.reserve(more);
         if (batch.size() + more > origins.length) {
@@ -49,9 +48,9 @@ final class Candidates {
         }
     }
 
-    /// Where moves of a bundle start from.
+    /// Encodes the origin that all moves of a bundle share.
     ///
-    /// @param ordinal the place of the bundle's first transition among all of the parent
+    /// @param ordinal the index of the bundle's first transition among those of the parent
     static long origin(int parent, int ordinal) {
         return (long) parent << PARENT_SHIFT | (long) ordinal << ORDINAL_SHIFT;
     }
@@ -79,7 +78,7 @@ final class Candidates {
         return bundles[i].transition(move(i));
     }
 
-    /// The place of the transition among all of the parent.
+    /// Returns the index of the candidate's transition among those of its parent.
     int ordinal(int i) {
         return ((int) (origins[i] >>> ORDINAL_SHIFT) & MASK) + bundles[i].ordinalAt(move(i));
     }

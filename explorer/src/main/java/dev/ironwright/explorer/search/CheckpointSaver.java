@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.search;
 
+import dev.ironwright.explorer.checkpoint.CheckpointErrors;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
@@ -23,7 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Saves a search now and then, while no worker works, and brings it back.
+/// Writes periodic checkpoints of a breadth-first search while its workers are paused, and
+/// restores them on resume.
 final class CheckpointSaver implements AutoCloseable {
 
     private final Checkpoints wanted;
@@ -51,8 +53,7 @@ final class CheckpointSaver implements AutoCloseable {
         needsRecheck = saved.isPresent() && Subject.needsRecheck(saved.get().subject(), subject);
         if (saved.isPresent() && LevelStore.isOfCluster(saved.get())) {
             throw new CheckpointException(
-                    "this search was saved on a cluster, and goes on there: folder="
-                            + wanted.folder());
+                    ("the checkpoint in %s was written by a cluster search. Resume it" + " on a cluster.").formatted(wanted.folder()));
         }
         folder =
                 saved.isPresent()
@@ -61,7 +62,7 @@ final class CheckpointSaver implements AutoCloseable {
         tables.journal().begin();
     }
 
-    /// What was saved, when the search goes on.
+    /// Returns the manifest of the checkpoint being resumed, if any.
     Optional<Manifest> saved() {
         return saved;
     }
@@ -71,7 +72,7 @@ final class CheckpointSaver implements AutoCloseable {
         return needsRecheck;
     }
 
-    /// The log, of which all states stay on disk.
+    /// Opens the state log, which writes every state to disk.
     ChunkLog log() {
         long end = saved.map(it -> it.position().logEnd()).orElse(0L);
         int chunks = saved.map(it -> it.position().chunks()).orElse(0);
@@ -79,24 +80,20 @@ final class CheckpointSaver implements AutoCloseable {
             return ChunkLog.lasting(folder.log(), end, chunks, room);
         } catch (DamageException e) {
             close();
-            throw damaged(e);
+            throw CheckpointErrors.damaged(e);
         } catch (DiskException e) {
             close();
-            throw new CheckpointException("no checkpoint can be written: " + e.getMessage(), e);
+            throw new CheckpointException(e.getMessage(), e);
         }
     }
 
-    private static CheckpointException damaged(DamageException e) {
-        return new CheckpointException("a checkpoint is damaged: " + e.getMessage(), e);
-    }
-
-    /// Gives every value the id it had, and every state to the reader.
+    /// Restores the id of every value, and passes all saved states to `reader`.
     ///
     /// @return the initial states
     List<int[]> restore(ChunkLog log, Consumer<Chunk> reader) {
         tables.retell(folder.journal(saved.orElseThrow().position()));
         var initial = tables.initial();
-        // The journal tells of them already.
+        // The saved journal already contains the initial states.
         var _ = tables.journal().drain();
         try {
             log.readAll(
@@ -106,31 +103,30 @@ final class CheckpointSaver implements AutoCloseable {
                     },
                     _ -> {});
         } catch (DamageException e) {
-            throw damaged(e);
+            throw CheckpointErrors.damaged(e);
         }
         return initial;
     }
 
-    /// The ids are those that the states were packed with.
+    /// Verifies that the restored ids are those with which the chunk was packed.
     private void requireSame(Chunk chunk) {
         var state = new int[tables.width()];
         chunk.get(0, state, tables.slots());
         if (identity == Identity.FINGERPRINT && tables.fingerprint(state) != chunk.fingerprint(0)) {
-            throw new CheckpointException(
-                    "a checkpoint is damaged: its journal does not tell all that its states hold:"
-                            + " folder="
+            throw CheckpointErrors.damaged(
+                    "the journal does not match the saved states in"
                             + wanted.folder());
         }
     }
 
-    /// True when it is time to save, for which workers have to pause.
+    /// Returns true if the workers should pause for a checkpoint.
     boolean due() {
         return System.nanoTime() - last > wanted.every().toNanos();
     }
 
-    /// Saves, while nobody works.
+    /// Writes a checkpoint. All workers must be paused.
     ///
-    /// @throws dev.ironwright.explorer.store.DiskException when there is no room
+    /// @throws dev.ironwright.explorer.store.DiskException if the write fails
     void save(ChunkLog log, Level level, int depth, Counts counts) {
         try {
             log.force();
@@ -146,10 +142,11 @@ final class CheckpointSaver implements AutoCloseable {
             folder.write(new Manifest(subject, wanted.request(), position, counts));
             last = System.nanoTime();
         } catch (NoSuchFileException _) {
-            // The folder was removed: what the search finds is worth more than its checkpoint.
+            // The folder was deleted. Continue without a checkpoint rather than lose the
+            // search.
             last = System.nanoTime();
         } catch (IOException e) {
-            throw new DiskException("a checkpoint cannot be written: " + wanted.folder(), e);
+            throw new DiskException("cannot write the checkpoint in " + wanted.folder(), e);
         }
     }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// A worker with partial-order reduction. Steps that are left out are still counted and watched.
+/// A search worker that applies partial-order reduction. Pruned transitions are still counted
+/// and checked against step invariants.
 final class ChoosingWorker extends Worker {
 
     private final Chooser chooser;
@@ -51,7 +52,8 @@ final class ChoosingWorker extends Worker {
                 : fingerprint + chooser.change(parents[parent], row, transition);
     }
 
-    /// Sleep sets are for searches that take every step.
+    /// Stores an empty sleep set, because sleep sets assume that no other transitions are
+    /// pruned.
     @Override
     long keep(int candidate) {
         var _ = chooser.settle(next);

@@ -42,10 +42,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/// One process of a search that several share: expands states of a partition, and merges what all found
-/// for a partition. For many threads, with one set of tables.
+/// The worker process of a distributed search. It expands the states of a hash partition, and
+/// merges the successors that all processes send to a partition.
 ///
-/// Tasks may be done again, here or elsewhere, and leave the same behind.
+/// Thread-safe: all tasks of a process share one set of transition tables. Tasks are
+/// idempotent, so any process may retry them.
 public final class ClusterMember {
 
     private final Tables tables;
@@ -59,13 +60,14 @@ public final class ClusterMember {
     private volatile PackedLayout layout = new PackedLayout(new int[0]);
     private int levelsTold;
 
-    /// The fingerprints of a partition.
+    /// The visited fingerprints of one partition.
     ///
-    /// @param before of the states up to this level
-    /// @param last of those of the next one, which count once it is finished
+    /// @param before the fingerprints up to and including `level`
+    /// @param last the fingerprints of the next level, which become final when that level is
+    ///   finished
     private record Visited(int level, HeapSet before, HeapSet last) {
 
-        /// Those of all levels up to this one.
+        /// Returns the fingerprints of all levels up to `wanted`.
         HeapSet upTo(int wanted) {
             if (level < wanted) {
                 last.forEach(before::add);
@@ -74,8 +76,8 @@ public final class ClusterMember {
         }
     }
 
-    /// What need not be sent: states that this task sent before, and those that are known here to be of
-    /// this level or an earlier one.
+    /// Filters out states that need not be sent to their partition, because this task already
+    /// sent them or this process knows that they were visited.
     private static final class Sent implements VisitedSet {
 
         private final LevelTask task;
@@ -100,7 +102,7 @@ public final class ClusterMember {
 
         @Override
         public void close() {
-            // Nothing beside the heap.
+            // No off-heap memory to release.
         }
     }
 
@@ -112,19 +114,18 @@ public final class ClusterMember {
         coding = new ValueCoding(tables.instance().model());
     }
 
-    /// How values are written that go to other processes.
     ValueCoding coding() {
         return coding;
     }
 
-    /// Takes in a value that another process found.
+    /// Registers a value found by another process.
     ///
-    /// @throws MistakeException when processes would take it for another one
+    /// @throws MistakeException if its hash collides with that of a different value
     void hear(long word, Object value) {
         values.tell(word, value);
     }
 
-    /// Reads the values that others found, up to this level.
+    /// Loads the values that other processes published up to the task's level.
     @SuppressWarnings("unchecked")
     private synchronized void listen(LevelTask task) {
         while (levelsTold < task.level()) {
@@ -138,12 +139,12 @@ public final class ClusterMember {
         }
     }
 
-    /// States for the next level from here, such as the initial ones.
+    /// Creates an outbox for states of the next level.
     StateOutbox outbox(LevelTask task, Map<Long, Object> untold) {
         return new StateOutbox(tables, stable, task, block -> collect(block, untold));
     }
 
-    /// Collects the values of a block that others may not know.
+    /// Collects the values in a block that have not been published yet.
     private void collect(StateBlock block, Map<Long, Object> untold) {
         for (int place = 1; place < block.width(); place++) {
             for (var content : block.namesAt(place)) {
@@ -154,7 +155,7 @@ public final class ClusterMember {
         }
     }
 
-    /// Expands the states of a partition: gives what is to be merged, as it comes.
+    /// Lazily expands the states of a partition, returning the data to merge.
     public Iterator<PartitionData> expand(LevelTask task, int partition) {
         return new Expansion(task, partition);
     }
@@ -203,7 +204,7 @@ public final class ClusterMember {
             return ready.isEmpty() ? endOfData() : ready.remove();
         }
 
-        /// Expands some states, or ends.
+        /// Expands the next chunk, or finishes the task.
         private void step() {
             try {
                 if (findings.failure().isEmpty() && more()) {
@@ -264,7 +265,7 @@ public final class ClusterMember {
             ready.add(new PartitionData(partition, false, written(all)));
         }
 
-        /// The bytes of what came of it, or of the mistake for which it cannot be told.
+        /// Serializes the result, or the model error that prevents its serialization.
         private byte[] written(Expanded all) {
             try {
                 return coding.write(all);
@@ -327,7 +328,7 @@ public final class ClusterMember {
         }
     }
 
-    /// Merges what was found for a partition, and writes its part of the next level.
+    /// Merges the successors sent to a partition, and writes its part of the next level.
     public Merged merge(LevelTask task, int partition, Iterator<PartitionData> parcels) {
         var before = before(task, partition);
         var last = new HeapSet();
@@ -344,10 +345,9 @@ public final class ClusterMember {
         return merged;
     }
 
-    /// The fingerprints of a partition up to a level: those that were merged here last, or what the files
-    /// say.
+    /// Returns a partition's fingerprints up to the task's level, from the cache or from disk.
     private HeapSet before(LevelTask task, int partition) {
-        // Another process may have taken over those that were not merged here lately.
+        // Evict stale partitions, which another process may have taken over.
         visited.values().removeIf(each -> each.level < task.level() - 1);
         var known = visited.remove(partition);
         if (known != null && known.level <= task.level()) {
@@ -360,7 +360,7 @@ public final class ClusterMember {
         return read;
     }
 
-    /// What is known here of each partition while a level is expanded.
+    /// Returns the locally cached fingerprints of each partition.
     private List<Optional<Visited>> known(LevelTask task) {
         return IntStream.range(0, task.partitions())
                 .mapToObj(partition ->

@@ -10,17 +10,17 @@ import dev.ironwright.protocols.model.Mistake;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The ways to some states of a search that other processes took part in.
+/// Reconstructs traces on the coordinator of a distributed search.
 ///
-/// Files tell the fingerprints of the states on a way. The steps between them are found here: their places
-/// among those of a state are another in each process.
+/// The level files contain only the fingerprints along a path. The transitions between them are
+/// recomputed locally, because each process numbers transitions differently.
 final class ClusterPaths implements PredecessorLookup {
 
     private final Tables tables;
     private final List<int[]> initial;
     private final List<List<Integer>> ways = new ArrayList<>();
 
-    /// @param initial the initial states, once they are known
+    /// @param initial the initial states; the caller may fill this list later
     ClusterPaths(Tables tables, List<int[]> initial) {
         this.tables = tables;
         this.initial = initial;
@@ -36,12 +36,12 @@ final class ClusterPaths implements PredecessorLookup {
         return ways.size() - 1L;
     }
 
-    /// Numbers an initial state.
+    /// Assigns a state number to the initial state with the given index.
     long begin(int place) {
         return add(List.of(place));
     }
 
-    /// Numbers a state of the level that was expanded.
+    /// Reconstructs the path to a state of the task's level, and returns its state number.
     long to(long fingerprint, LevelTask task) {
         var fingerprints = new ArrayList<Long>();
         long at = fingerprint;
@@ -53,7 +53,7 @@ final class ClusterPaths implements PredecessorLookup {
                             .before(level, task.partitionOf(at), at)
                             .orElseThrow(() ->
                                     new IllegalStateException(
-                                            "a state was not written down: state="
+                                            "the level files contain no state with" + " fingerprint"
                                                     + Long.toHexString(state)));
         }
         int place = (int) at;
@@ -85,13 +85,12 @@ final class ClusterPaths implements PredecessorLookup {
         throw new Mistake(
                         Mistake.Kind.UNSTABLE,
                         Mistake.Site.of(tables.instance().model().type()),
-                        "a step that another process took cannot be taken here",
-                        "A clock, randomness, a static variable, or the order in which a Set or Map"
-                                + " is iterated.")
+                        "a step taken by another cluster process cannot be reproduced",
+                        "The step may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on" + " its arguments.")
                 .asException();
     }
 
-    /// Expands a state and asks everything of what follows.
+    /// Expands a state and checks all claims on its successors.
     void expand(long number, Monitor monitor, Findings findings, boolean deadlock) {
         var path = new Paths(tables, this, initial).to(number);
         try (var seen = new FingerprintSet()) {
@@ -102,7 +101,7 @@ final class ClusterPaths implements PredecessorLookup {
         }
     }
 
-    /// Numbers the states that follow.
+    /// Assigns state numbers to successors and records the paths to them.
     private final class Following implements StateSink {
 
         private int last;

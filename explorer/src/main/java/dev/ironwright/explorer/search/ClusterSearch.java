@@ -37,10 +37,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Leads a breadth-first search of several processes, level by level.
+/// Coordinates a distributed breadth-first search, one level at a time.
 ///
-/// What they find is not taken from them: the state where it was found is expanded here once more, at
-/// the end of the way that led there, and the search ends with what shows.
+/// When a worker process reports a violation, deadlock, goal or model error, the coordinator
+/// reconstructs the path and expands that state again to confirm the report.
 final class ClusterSearch implements SearchAlgorithm {
 
     private static final long TICK_MILLIS = 100;
@@ -95,7 +95,7 @@ final class ClusterSearch implements SearchAlgorithm {
             pool.call(this::enter, this::tick);
             listener.on(new Progress.Began(Progress.Phase.SEARCH));
             while (queued > 0) {
-                // A search that is paused waits between levels.
+                // A paused search waits between levels.
                 boolean _ = control.proceed();
                 tick();
                 if (limits.stopBefore(depth) || findings.enough() || !expand(pool)) {
@@ -104,7 +104,7 @@ final class ClusterSearch implements SearchAlgorithm {
                 limits.forget();
             }
         } catch (CutException _) {
-            // The verdict says which limit it was.
+            // The limit is already recorded and appears in the verdict.
         } catch (DiskException _) {
             limits.meet(Limit.DISK);
         } catch (MistakeException e) {
@@ -140,7 +140,7 @@ final class ClusterSearch implements SearchAlgorithm {
                 plan.stepTime().toNanos());
     }
 
-    /// Enters the initial states, and all levels that were saved.
+    /// Adds the initial states and any checkpointed levels.
     private int enter() {
         initial.addAll(tables.initial(() -> limits.met().isEmpty()));
         if (store.saved() > 0) {
@@ -190,9 +190,9 @@ final class ClusterSearch implements SearchAlgorithm {
                 .toList();
     }
 
-    /// Takes in a level that is finished.
+    /// Adds the counts and findings of a finished level.
     ///
-    /// @param task what it came of
+    /// @param task the task that produced the level
     private void take(FinishedLevel level, LevelTask task) {
         queued = level.found();
         distinct += queued;
@@ -204,7 +204,7 @@ final class ClusterSearch implements SearchAlgorithm {
         }
     }
 
-    /// Expands a level; false when it was cut, or the model has a mistake.
+    /// Expands one level. Returns false if a limit or a model error stops the search.
     private boolean expand(WorkerPool pool) {
         var task = task(depth);
         var merged = await(cluster.run(task));
@@ -231,7 +231,7 @@ final class ClusterSearch implements SearchAlgorithm {
         return true;
     }
 
-    /// Waits for a level; nothing when a limit cuts it.
+    /// Waits for a level. The result is empty if a limit is reached first.
     private Optional<List<Merged>> await(CompletableFuture<List<Merged>> running) {
         while (true) {
             try {
@@ -253,7 +253,7 @@ final class ClusterSearch implements SearchAlgorithm {
         }
     }
 
-    /// Expands the states again where others found something: one for each thing that was found.
+    /// Confirms each distinct finding by expanding one state in which it was reported.
     private void lookAgain(List<Finding> sightings, LevelTask task) {
         var first = new HashMap<List<Object>, Finding>();
         var inOrder =
@@ -304,9 +304,8 @@ final class ClusterSearch implements SearchAlgorithm {
         return new Mistake(
                 Mistake.Kind.UNSTABLE,
                 Mistake.Site.of(tables.instance().model().type()),
-                "a step or a claim answers differently in another process",
-                "A clock, randomness, a static variable, or the order in which a Set or Map is"
-                        + " iterated.");
+                "a step or claim returns different results in different cluster processes",
+                "The code may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on its" + " arguments.");
     }
 
     private void tick() {
@@ -334,7 +333,7 @@ final class ClusterSearch implements SearchAlgorithm {
 
     @Override
     public SymmetryUse symmetry() {
-        return new SymmetryUse(false, "On a cluster every state counts for itself.");
+        return new SymmetryUse(false, "Symmetry reduction is not supported on a cluster.");
     }
 
     @Override

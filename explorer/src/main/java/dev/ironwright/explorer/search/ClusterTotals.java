@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The sums of what several processes counted.
+/// Aggregates the state counts and coverage reported by the processes of a distributed search.
 final class ClusterTotals implements SearchTotals {
 
     private final Tables tables;
@@ -22,7 +22,7 @@ final class ClusterTotals implements SearchTotals {
     private final List<Map<String, Long>> skipped = new ArrayList<>();
     private final long[] leftOut;
 
-    /// What each process said last of itself.
+    /// The latest cumulative report from each process.
     private final Map<String, Expanded> processes = new HashMap<>();
 
     private long stopped;
@@ -41,14 +41,13 @@ final class ClusterTotals implements SearchTotals {
         leftOut = new long[constraints.size()];
     }
 
-    /// Takes in what was counted of the initial states.
+    /// Adds the counts for the initial states.
     void begin(RowCounts tally) {
         for (int i = 0; i < leftOut.length; i++) {
             leftOut[i] += tally.leftOut(constraints.get(i));
         }
     }
 
-    /// Takes in what was counted for a partition.
     void add(Merged merged) {
         bytes += merged.bytes();
         for (int action = 0; action < fresh.length; action++) {
@@ -81,7 +80,7 @@ final class ClusterTotals implements SearchTotals {
         return generated;
     }
 
-    /// How often steps of the model were run, in all processes.
+    /// Returns the number of action evaluations in all processes.
     long cells() {
         return tables.cells() + processes.values().stream().mapToLong(Expanded::cells).sum();
     }

@@ -6,15 +6,13 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.PairAction;
 
-/// Finds independent steps, which lead to the same state in either order, so that the search takes
-/// one order only.
+/// Computes sleep sets, so that the search explores only one order of two independent steps.
 ///
-/// When `b` led from a state `p` to `s`, and a step `a` of another host reads the same in `p` as in
-/// `s`, then `a` and then `b` lead from `p` to where `b` and then `a` do. So `a` need not be taken
-/// from `s`: from `p` it led to a state from which `b` leads there. That `b` is not left out in its
-/// turn for the same reason and so on in a circle, hosts are left out only when they come before the
-/// one that took `b`. These are the sleep sets of Godefroid (LNCS 1032), which lose no state; nor is
-/// a state found later, since both ways are equally long.
+/// Suppose step `b` leads from state `p` to `s`, and step `a` of another host reads the same
+/// values in both states. Then `a` can be skipped in `s`, because taking `a` and then `b` from
+/// `p` reaches the same state. To prevent two steps from suppressing each other, a host sleeps
+/// only if its index is lower than that of the host that took `b`. Every state is still
+/// reached, at the same depth (Godefroid, LNCS 1032).
 public final class Commuting {
 
     private final Tables tables;
@@ -23,8 +21,8 @@ public final class Commuting {
         this.tables = tables;
     }
 
-    /// True when hosts meet in packets alone. A step of one may be seen by another otherwise; and the
-    /// environment may keep a host from its step, and asks all hosts for one budget.
+    /// Returns true if hosts interact only through packets. Shared variables, fault budgets and
+    /// bounded channels make the steps of different hosts dependent.
     public boolean possible() {
         return tables.optimizations().enabled()
                 && !tables.hasShared()
@@ -35,9 +33,9 @@ public final class Commuting {
                         .noneMatch(bound -> bound.action() instanceof PairAction<?, ?>);
     }
 
-    /// The hosts whose steps need not be taken from a state, as a set of bits.
+    /// Returns the sleep set of a state: a bit set of the hosts whose steps can be skipped.
     ///
-    /// @param row the row of the step that led there
+    /// @param row the row of the transition that reached the state
     public long asleep(Row row, Arrival state) {
         if (row.host < 1 || row.host >= Long.SIZE || row.inbox) {
             return 0;

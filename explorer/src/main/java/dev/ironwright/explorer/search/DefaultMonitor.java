@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// A monitor with defaults: every state is admitted and may be final, and nothing is claimed.
+/// A [Monitor] whose default methods check nothing: they prune no state, report no violation
+/// and allow termination in any state.
 public interface DefaultMonitor extends Monitor {
 
     @Override
@@ -54,7 +55,7 @@ public interface DefaultMonitor extends Monitor {
 
     @Override
     default Claim failure(int claim, int @Nullable [] before, int[] after) {
-        throw new IllegalStateException("nothing is claimed");
+        throw new IllegalStateException("this monitor checks no claims, so it has no violation to describe");
     }
 
     @Override

@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Depth-first search with one worker: expands the state found last.
+/// Single-threaded depth-first search.
 ///
-/// Under [Order#ITERATIVE_DEEPENING] it is one round, which ends when the limit of depth leaves
-/// nothing to expand: all that is found is equally near then, and which of it is reported is decided
-/// as breadth-first.
+/// With [Order#ITERATIVE_DEEPENING], an instance runs one iteration and explores everything
+/// within its depth limit. All violations found then have the same depth, and the one to report
+/// is chosen as in breadth-first search.
 final class DepthFirst implements SearchAlgorithm {
 
-    /// How many states are expanded before the limits are looked at.
+    /// The number of states expanded between checks of the limits.
     private static final int ASKED_EACH = 256;
 
     private final Tables tables;
@@ -65,7 +65,7 @@ final class DepthFirst implements SearchAlgorithm {
             begin(Progress.Phase.SEARCH);
             pool.call(this::descend, this::tick);
         } catch (CutException _) {
-            // The verdict says which limit it was, or what was found.
+            // The limit or finding is already recorded and appears in the verdict.
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
@@ -85,7 +85,7 @@ final class DepthFirst implements SearchAlgorithm {
         return new Exploration(tables, monitor, found, totals, extent());
     }
 
-    /// A stack leaves out some of every level until it is empty.
+    /// No level is known to be complete until the stack is empty.
     private Exploration.Extent extent() {
         var census = census();
         boolean emptied = limits.met().filter(limit -> limit != Limit.DEPTH).isEmpty();
@@ -128,7 +128,7 @@ final class DepthFirst implements SearchAlgorithm {
         return descent;
     }
 
-    /// Asked before each state is expanded; now and then it looks at the limits.
+    /// Called before each state is expanded.
     private boolean goOn() {
         boolean enough =
                 plan.order() == Order.DEPTH_FIRST ? findings.any() : findings.failure().isPresent();
@@ -164,7 +164,7 @@ final class DepthFirst implements SearchAlgorithm {
                 Duration.ofNanos(System.nanoTime() - began));
     }
 
-    /// The stack is forgotten with the search.
+    /// Does nothing, because [#run] releases the visited set.
     @Override
     public void close() {}
 }

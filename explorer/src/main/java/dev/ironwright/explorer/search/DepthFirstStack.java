@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The states that wait on the stack of a depth-first search, and the way to the one being expanded.
+/// The stack of unexpanded states in a depth-first search, and the path to the current state.
 ///
-/// Under a limit of depth a state that was first reached by a longer way is expanded again when it
-/// is reached by a shorter one, since more can follow it then: in the end every state within the
-/// limit was expanded at its least depth, as breadth-first. What is done again is not counted again.
+/// With a depth limit, a state is expanded again when a shorter path reaches it, so that every
+/// state within the limit is eventually expanded at its minimum depth. Repeated expansions are
+/// excluded from the statistics.
 final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseable {
 
     /// The number of the state being expanded; those of its new successors follow.
@@ -24,9 +24,10 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
 
     private static final long KEPT = 1L << 40;
 
-    /// A state that waits.
+    /// A state on the stack, waiting to be expanded.
     ///
-    /// @param ordinal the place of the step that led to it, or of the initial state
+    /// @param ordinal the index of the transition that reached it, or its index among the
+    ///   initial states
     @SuppressWarnings("ArrayRecordComponent")
     private record Waiting(int[] state, long fingerprint, int depth, int ordinal) {}
 
@@ -38,7 +39,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     private final ArrayList<Waiting> stack = new ArrayList<>();
     private final List<List<Integer>> kept = new ArrayList<>();
 
-    /// How each state on the way to the one being expanded was reached.
+    /// The transition indexes along the path to the current state.
     private int[] way = new int[64];
 
     /// How many states have each depth.
@@ -53,14 +54,14 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     private volatile long foundAgain;
     private volatile long generatedAgain;
 
-    /// @param maxDepth the depth of states that are not expanded any more
+    /// @param maxDepth the depth at which states are no longer expanded
     DepthFirstStack(int maxDepth) {
         this.maxDepth = maxDepth;
         limited = maxDepth < Integer.MAX_VALUE;
         visited = limited ? depths : fingerprints;
     }
 
-    /// Bytes of memory outside the heap.
+    /// Returns the off-heap memory in use, in bytes.
     long outside() {
         return fingerprints.bytes();
     }
@@ -69,13 +70,13 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         return visited;
     }
 
-    /// Expands what waits until nothing does or somebody stops the search.
+    /// Expands states until the stack is empty or the search is stopped.
     void expand(Worker worker, BooleanSupplier goOn) {
         Collections.reverse(stack);
         while (!stack.isEmpty() && goOn.getAsBoolean()) {
             var next = stack.removeLast();
             if (limited && depths.depth(next.fingerprint) < next.depth) {
-                continue; // It was reached by a shorter way while it waited, and expanded there.
+                continue; // Already expanded at a smaller depth.
             }
             descendTo(next);
             int waiting = stack.size();
@@ -116,9 +117,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         push(ordinal, depth + 1);
     }
 
-    /// Remembers that the state that was just added is initial.
-    ///
-    /// @param ordinal its place among the initial states
+    /// Marks the most recently added state as the initial state with the given index.
     void initial(int ordinal) {
         push(ordinal, 1);
     }
@@ -140,7 +139,8 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         }
     }
 
-    /// A number for the state that does not change when the search goes on.
+    /// Saves the path to a state, and returns a number that stays valid as the search
+    /// continues.
     long keep(long number) {
         kept.add(of(number));
         return KEPT + kept.size() - 1;
@@ -165,7 +165,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         return deepest;
     }
 
-    /// True when there are states that were not expanded because of the limit of depth.
+    /// Returns true if the depth limit left some states unexpanded.
     boolean cut() {
         return limited && maxDepth < levels.length && levels[maxDepth] > 0;
     }
@@ -174,12 +174,12 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         return stack.size();
     }
 
-    /// How many states were found again by a shorter way.
+    /// Returns the number of states revisited by a shorter path.
     long foundAgain() {
         return foundAgain;
     }
 
-    /// How many states were generated again by expanding a state again.
+    /// Returns the number of successors generated by repeated expansions.
     long generatedAgain() {
         return generatedAgain;
     }

@@ -5,9 +5,8 @@ import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 
-/// A worker for exact search, which compares whole states instead of fingerprints.
-///
-/// In place of a fingerprint, which two states may share, each has the word of a [StateTree].
+/// A search worker that identifies states by collision-free [StateTree] keys instead of
+/// fingerprints.
 final class ExactWorker extends Worker {
 
     private static final long NONE = -1;
@@ -26,7 +25,7 @@ final class ExactWorker extends Worker {
         view = tree.view();
     }
 
-    /// Pairs have other numbers when a search goes on than when it was saved.
+    /// Recomputes the key, because tree nodes are renumbered when a checkpoint is resumed.
     @Override
     long known(int parent, long saved) {
         look(parent);

@@ -4,23 +4,24 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 
-/// What an execution was found to end with.
+/// The outcome at the end of a trace (a violation, a goal or a deadlock), which must be
+/// preserved when the trace is simplified.
 sealed interface ExecutionEnd {
 
-    /// In the last state, or in the step to it, this claim is false.
+    /// The last state or step of the trace violates a claim.
     ///
-    /// @param claim its place in the model
+    /// @param claim the claim's index in the model
     record Breaks(int claim) implements ExecutionEnd {}
 
-    /// The last state is the first that meets this goal.
+    /// The last state of the trace is the first to satisfy a reachability goal.
     ///
-    /// @param goal its place in [Monitor#goalNames]
+    /// @param goal the goal's index in [Monitor#goalNames]
     record Meets(int goal) implements ExecutionEnd {}
 
-    /// In the last state nothing but a fault is enabled, and it is not final.
+    /// The trace ends in a deadlock: a non-final state in which at most faults are enabled.
     record Stuck() implements ExecutionEnd {}
 
-    /// The first claim that a state breaks, or the step to it, or [Monitor#NONE].
+    /// Returns the first claim violated by a state or the step to it, or [Monitor#NONE].
     static int broken(Monitor monitor, Arrival at) {
         int claim = monitor.violation(at);
         boolean step = at.before() != null && monitor.watchesSteps();
@@ -31,7 +32,7 @@ sealed interface ExecutionEnd {
         return Math.min(claim, byStep);
     }
 
-    /// True when nothing but a fault can happen in a state that is not final.
+    /// Returns true if the state is a deadlock.
     static boolean isStuck(Tables tables, Monitor monitor, int[] state) {
         var rows = new Row[tables.rowsAtMost()];
         int n = tables.rowsOf(state, rows);

@@ -27,7 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// A search that has ended, and how its findings read as values.
+/// The raw result of a finished search, from which the verdict, traces and coverage are
+/// computed.
 public final class Exploration {
 
     private final Tables tables;
@@ -41,7 +42,6 @@ public final class Exploration {
     private OptionalInt shrunkFrom = OptionalInt.empty();
     private List<Verdict> found = List.of();
 
-    /// @param extent how far the search went
     Exploration(Tables tables, Monitor monitor, Found found, SearchTotals totals, Extent extent) {
         this(tables, monitor, found, totals, extent, Map.of());
     }
@@ -63,18 +63,19 @@ public final class Exploration {
         this.goalsBefore = goalsBefore;
     }
 
-    /// What was found, the way to it, and the order in which it was looked for.
+    /// The findings of a search, with the path data and search order needed to build their
+    /// traces.
     record Found(Findings findings, Paths paths, Order order) {}
 
-    /// How far a search went.
+    /// The portion of the state space that a search explored.
     ///
-    /// @param limit what cut it, when something did
-    /// @param depth the levels of which it looked at every state
-    /// @param found how many states there are up to each level; none where that was not counted
+    /// @param limit the limit that stopped the search, if any
+    /// @param depth the number of completely explored levels
+    /// @param found the cumulative number of states at each level; empty if not counted
     record Extent(Census census, Optional<Limit> limit, int depth, List<Long> found) {}
 
-    /// The same as the last of several searches over the same states, of which the earlier ones met
-    /// these goals and looked at every state of so many levels.
+    /// Returns this result combined with the goals and complete levels of earlier searches of
+    /// the same state space.
     Exploration after(Map<String, Trace> goals, int depth) {
         var further =
                 new Extent(
@@ -85,7 +86,7 @@ public final class Exploration {
         return new Exploration(tables, monitor, found, totals, further, all);
     }
 
-    /// True when there is more beyond the limit of depth and nothing ended the search before.
+    /// Returns true if only the depth limit stopped the search.
     boolean goesDeeper() {
         return !findings.any() && extent.limit.equals(Optional.of(Limit.DEPTH));
     }
@@ -94,7 +95,8 @@ public final class Exploration {
         return extent.census;
     }
 
-    /// How it ended: a mistake first, then what has the shorter trace, then what was not explored.
+    /// Returns the verdict. A model error takes precedence, then the shortest counterexample,
+    /// then a limit.
     public Verdict verdict() {
         boolean readable = findings.keepsGoing() && !hangs();
         if (findings.failure().isPresent() && !(readable && !found().isEmpty())) {
@@ -103,12 +105,13 @@ public final class Exploration {
         return found().isEmpty() ? rest() : found().getFirst();
     }
 
-    /// What there is to say when nothing is broken, or of what is not.
+    /// Returns the verdict for the claims that were not violated.
     private Verdict rest() {
         return findings.failure().isPresent() ? failed(findings.failure().get()) : unbroken();
     }
 
-    /// What breaks or is stuck, the shorter traces first; of equally long ones a deadlock last.
+    /// Returns the violations and the deadlock, ordered by trace length. On a tie, the deadlock
+    /// is last.
     private List<Verdict> found() {
         if (found.isEmpty()) {
             var all = new ArrayList<Verdict>();
@@ -132,7 +135,7 @@ public final class Exploration {
         return new Verdict.Deadlock(paths.trace(best(paths.to(state), new ExecutionEnd.Stuck())));
     }
 
-    /// Nothing is broken where the search has been.
+    /// Returns the verdict for a search that found no violation.
     private Verdict unbroken() {
         var unreached = unreached();
         if (extent.limit.isPresent()) {
@@ -151,7 +154,8 @@ public final class Exploration {
                 Optional.of(trace).filter(it -> shows(it.last(), failure.mistake().site())));
     }
 
-    /// A step that changes its mind is noticed later, when some other state is expanded.
+    /// Returns true if the error occurred in this state. A nondeterministic step is detected
+    /// late, while an unrelated state is being expanded.
     private static boolean shows(GlobalState last, Mistake.Site site) {
         return site.state().stream()
                 .allMatch(text ->
@@ -161,7 +165,7 @@ public final class Exploration {
                                         .anyMatch(it -> text.equals("shared = " + it)));
     }
 
-    /// True when the thread of a step that does not return holds the tables for ever.
+    /// Returns true if a step hangs. Its thread then never releases the lock on the tables.
     private boolean hangs() {
         return findings.failure().stream()
                 .anyMatch(f -> f.mistake().kind() == Mistake.Kind.STEP_HANGS);
@@ -173,8 +177,7 @@ public final class Exploration {
         return paths.violated(monitor, broken.claim(), best(found, ending));
     }
 
-    /// A better execution with the same ending, where there is one: among the shortest the simplest,
-    /// or a shorter one.
+    /// Simplifies a shortest path, or shrinks any other path, preserving its outcome.
     private Paths.Path best(Paths.Path found, ExecutionEnd ending) {
         if (order.shortest()) {
             return simplest(found, ending).orElse(found);
@@ -186,7 +189,8 @@ public final class Exploration {
         return shorter;
     }
 
-    /// Where steps were left out, an execution may be shorter in which a step fails.
+    /// After a reduced search, this may evaluate a pruned step that fails. The result is then
+    /// empty.
     private Optional<Paths.Path> simplest(Paths.Path found, ExecutionEnd ending) {
         try {
             return new SimplestTrace(tables, monitor, ending, found.states().size())
@@ -196,9 +200,7 @@ public final class Exploration {
         }
     }
 
-    /// What else there is to say.
-    ///
-    /// @param verdict what [#verdict] gave
+    /// Returns the notes that accompany the result of [#verdict].
     Remarks remarks(Verdict verdict) {
         boolean cut = extent.limit.isPresent() && !findings.any();
         var forecast =
@@ -206,8 +208,8 @@ public final class Exploration {
         return new Remarks(shrunkFrom, cut ? forecast : Optional.empty(), edge(verdict), further());
     }
 
-    /// What a search that kept going found after the first, and at last what there is to say of the
-    /// claims that did not break.
+    /// Returns the additional violations of a keep-going search, followed by the verdict for
+    /// the remaining claims.
     private List<Verdict> further() {
         if (!findings.keepsGoing() || hangs() || found().isEmpty()) {
             return List.of();
@@ -246,7 +248,7 @@ public final class Exploration {
         return tables.instance().model().claims().get(claim).name();
     }
 
-    /// The execution to a state and, when there is an ordinal, a step on.
+    /// Returns the path to a state, extended by one transition if `ordinal` is not negative.
     private Paths.Path pathTo(long state, int ordinal) {
         var path = paths.to(state);
         if (ordinal >= 0) {
@@ -266,19 +268,20 @@ public final class Exploration {
         return List.copyOf(names);
     }
 
-    /// Every cell that was reached; empty after a step that hangs.
+    /// Returns every reached action evaluation, or none if a step hangs.
     Iterable<Cell> cells() {
-        var read = tables; // and nothing else of this exploration, which may be large
+        var read = tables; // avoids capturing this large object
         return hangs() ? List.of() : () -> read.cellValues().iterator();
     }
 
-    /// What was left of the hosts that crashed; empty after a step that hangs.
+    /// Returns the outcome of every reached crash, or none if a step hangs.
     Iterable<HostCrash> crashes() {
         var read = new ReachedValues(tables);
         return hangs() ? List.of() : () -> read.crashes().iterator();
     }
 
-    /// The goals that were met, each with a shortest trace; empty after a step that hangs.
+    /// Returns the reached goals with their traces. If a step hangs, only those of earlier
+    /// searches are included.
     public Map<String, Trace> goals() {
         var met = new LinkedHashMap<>(goalsBefore);
         if (hangs()) {
@@ -300,7 +303,7 @@ public final class Exploration {
         return monitor.showsGoals() ? best(path, new ExecutionEnd.Meets(goal)) : path;
     }
 
-    /// What was exercised; empty after a step that hangs, because its thread holds the tables.
+    /// Returns the action and claim coverage, which is empty if a step hangs.
     public Coverage coverage() {
         if (hangs()) {
             return new Coverage(List.of(), List.of());

@@ -11,19 +11,19 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.tables.Tables;
 
-/// Visits every state that a protocol reaches. Start here.
+/// The entry point for exhaustive state-space search, in one process or on a cluster.
 public final class Explorer {
 
     private Explorer() {}
 
-    /// Explores from the initial states until the space is exhausted, something is found, or a limit
-    /// of the plan is met.
+    /// Explores the reachable states until none is left, a violation is found or a limit is
+    /// reached.
     ///
-    /// Every step of the model runs on a thread of the exploration; what goes wrong in one is the
-    /// verdict [Verdict.Failed], never an exception.
+    /// Model code runs on worker threads. An error in it yields [Verdict.Failed], not an
+    /// exception.
     ///
-    /// @param tables the tables of the instance, which the monitor reads too
-    /// @param listener told of progress from the calling thread
+    /// @param tables the transition tables, shared with the monitor
+    /// @param listener receives progress reports on the calling thread
     @CheckReturnValue
     public static Report explore(
             Tables tables,
@@ -36,10 +36,10 @@ public final class Explorer {
         return report;
     }
 
-    /// Explores as [#explore] does, on a cluster. Every state is kept for itself and every step taken.
+    /// Like [#explore], but runs on a cluster, without symmetry or partial-order reduction.
     ///
-    /// Levels are written into the folder of the plan's checkpoint, which all processes of the cluster see;
-    /// where there is none, into a temporary one of this machine.
+    /// Levels are written to the plan's checkpoint folder, which all processes must be able to
+    /// access, or else to a local temporary folder.
     @CheckReturnValue
     public static Report exploreOn(
             Cluster cluster,

@@ -11,21 +11,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
-/// What the workers found while a level was expanded; the same whatever their number.
+/// Collects the violations, deadlocks, reached goals and model errors that search workers find.
+/// Thread-safe. The claim reported for a level does not depend on the number of workers.
 final class Findings {
 
-    /// A broken claim.
+    /// A violation of a claim, in a state or on a transition.
     ///
-    /// @param claim its place in the model
-    /// @param state the number of the state that breaks it, or from which a step does, or what
-    ///     [#initial] gives
-    /// @param ordinal the place of the step among those of the state, or -1 when the state does
+    /// @param claim the claim's index in the model
+    /// @param state the number of the violating state or of the transition's source, or a
+    ///   result of [#initial]
+    /// @param ordinal the index of the transition, or -1 if the state itself violates the claim
     record Broken(int claim, long state, int ordinal) {}
 
-    /// A mistake, and where it showed.
+    /// An error in the model's code, and the point of the search at which it occurred.
     ///
-    /// @param state the number of the state, or -1 when it showed in none
-    /// @param ordinal the place of the step among those of the state, or -1 when no step led on
+    /// @param state the state number, or -1 if there is none
+    /// @param ordinal the index of the transition from that state, or -1 if there is none
     record Failure(Mistake mistake, long state, int ordinal) {}
 
     private static final long NONE = -1;
@@ -40,33 +41,31 @@ final class Findings {
     private final long[] goalStates;
     private volatile long goalsMet;
 
-    /// @param keepsGoing true when every claim that can break is wanted, not only the first
+    /// @param keepsGoing whether to collect every violated claim instead of only the first
     Findings(int goals, boolean keepsGoing) {
         this(goals, keepsGoing, LongUnaryOperator.identity());
     }
 
-    /// @param keeping gives a state a number by which it is known when the search has gone on
+    /// @param keeping converts a state number to one that stays valid as the search continues
     Findings(int goals, boolean keepsGoing, LongUnaryOperator keeping) {
         goalStates = new long[goals];
         this.keepsGoing = keepsGoing;
         this.keeping = keeping;
     }
 
-    /// Stands for the number of an initial state that a constraint leaves out, which has none.
-    ///
-    /// @param place its place among the initial states
+    /// Returns a negative placeholder number for an initial state that a constraint pruned.
     static long initial(int place) {
         return -2L - place;
     }
 
-    /// The place among the initial states that such a number stands for; negative for any other.
+    /// The inverse of [#initial]. Returns -1 for an ordinary state number.
     static int initialPlace(long state) {
         return (int) Math.max(-1, -2 - state);
     }
 
-    /// Remembers the first claims that were found broken here.
+    /// Records a violation. A keep-going search also checks the other claims here.
     ///
-    /// @param first what the monitor said; of the others it is asked when they are wanted, too
+    /// @param first the claim that the monitor reported
     void broken(int first, Monitor monitor, Arrival at, long state, int ordinal) {
         broken(new Broken(first, state, ordinal));
         if (keepsGoing) {
@@ -100,7 +99,8 @@ final class Findings {
         }
     }
 
-    /// Keeps the first mistake, but for a step that hangs: nothing can be read from the tables then.
+    /// Records the first model error. A hanging step overrides it, because the tables then stay
+    /// locked.
     synchronized void failed(Failure found) {
         if (failure.isEmpty() || found.mistake.kind() == Mistake.Kind.STEP_HANGS) {
             long kept = found.state < 0 ? found.state : keeping.applyAsLong(found.state);
@@ -108,7 +108,7 @@ final class Findings {
         }
     }
 
-    /// What was found as numbers; mistakes left out.
+    /// Encodes the findings for a checkpoint, excluding model errors.
     synchronized ImmutableLongArray saved() {
         var saved = ImmutableLongArray.builder();
         saved.add(goalsMet);
@@ -124,7 +124,7 @@ final class Findings {
         into.add(each.claim).add(each.state).add(each.ordinal);
     }
 
-    /// Starts from what was found before.
+    /// Restores the findings that [#saved] encoded.
     synchronized void restore(ImmutableLongArray saved) {
         goalsMet = saved.get(0);
         if (saved.get(1) != NONE) {
@@ -144,7 +144,7 @@ final class Findings {
         broken.put(claim, new Broken(claim, saved.get(at + 1), (int) saved.get(at + 2)));
     }
 
-    /// Remembers the first state that meets each of these goals.
+    /// Records the first state that satisfies each goal in the bit set.
     void goals(long met, long state) {
         if ((met & ~goalsMet) != 0) {
             firstGoals(met, state);
@@ -169,7 +169,7 @@ final class Findings {
         return goalStates[goal];
     }
 
-    /// The broken claims that are wanted, by their places in the model.
+    /// Returns the recorded violations, ordered by claim index.
     synchronized List<Broken> broken() {
         return List.copyOf(broken.values());
     }
@@ -186,12 +186,11 @@ final class Findings {
         return !broken.isEmpty() || stuck.isPresent() || failure.isPresent();
     }
 
-    /// True when the first finding does not end the search.
     boolean keepsGoing() {
         return keepsGoing;
     }
 
-    /// True when nothing more is wanted.
+    /// Returns true if the findings so far end the search.
     synchronized boolean enough() {
         return keepsGoing ? failure.isPresent() : any();
     }

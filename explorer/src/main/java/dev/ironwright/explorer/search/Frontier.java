@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The states of one level that wait to be expanded: a range of the log's chunks, which workers take
-/// one at a time.
+/// The unexpanded states of one breadth-first level: a range of chunks in the state log, which
+/// workers take one at a time.
 final class Frontier {
 
     private final ChunkLog log;
@@ -19,10 +19,7 @@ final class Frontier {
     private final AtomicInteger next;
     private final int end;
 
-    /// A level of which nothing is expanded.
-    ///
-    /// @param start the number of its first chunk
-    /// @param end the number behind its last
+    /// Creates a frontier of the chunks from `start`, inclusive, to `end`, exclusive.
     Frontier(ChunkLog log, int start, int end) {
         this(log, new Level(start, start, end));
     }
@@ -34,7 +31,7 @@ final class Frontier {
         next = new AtomicInteger(level.next());
     }
 
-    /// The next chunk, or null when all are taken. What is taken is given here once.
+    /// Returns the next chunk, or null if none is left. Each chunk is returned once.
     @Nullable Chunk take() {
         while (!exhausted()) {
             int number = next.getAndIncrement();
@@ -61,17 +58,17 @@ final class Frontier {
         return next.get() > start;
     }
 
-    /// Where it is, while nobody takes any.
+    /// Returns the position for a checkpoint. The workers must be paused.
     Level level() {
         return new Level(start, Math.min(end, next.get()), end);
     }
 
-    /// The level of all states found from this one.
+    /// Returns the frontier of the next level.
     Frontier following() {
         return new Frontier(log, end, log.chunks());
     }
 
-    /// Fills chunks of the next level for one worker.
+    /// Appends one worker's new states to the state log, as chunks of the next level.
     static final class Writer implements StateSink {
 
         private final ChunkLog log;
@@ -88,7 +85,7 @@ final class Frontier {
                 log.seal(chunk);
                 chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, asleep));
                 if (!chunk.add(fingerprint, asleep, state, slotsInUse)) {
-                    throw new IllegalStateException("a state does not fit a layout made for it");
+                    throw new IllegalStateException("a state does not fit the bit layout that was widened for it");
                 }
             }
             return chunk.numberOf(chunk.size() - 1);
@@ -99,9 +96,7 @@ final class Frontier {
             chunk.reached(Predecessor.of(from, ordinal));
         }
 
-        /// Remembers that the state that was just added is initial.
-        ///
-        /// @param ordinal its place among the initial states
+        /// Marks the most recently added state as the initial state with the given index.
         void initial(int ordinal) {
             chunk.reached(Predecessor.initial(ordinal));
         }

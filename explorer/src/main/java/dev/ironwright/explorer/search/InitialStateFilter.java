@@ -7,12 +7,14 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.stream.Collectors;
 
-/// Checks the initial states of a search, as a [Worker] checks all others.
+/// Evaluates constraints, invariants and goals on the initial states. A [Worker] does the same
+/// for all other states.
 record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, RowCounts tally) {
 
-    /// True when the search begins there; claims are asked of a state that a constraint leaves out, too.
+    /// Returns true if an initial state satisfies all constraints. Invariants are still checked
+    /// in a pruned state.
     ///
-    /// @param place its place among the initial states
+    /// @param place the state's index among the initial states
     boolean admits(int[] state, int place) {
         var arrival = Arrival.at(state);
         if (monitor.admits(arrival)) {
@@ -23,7 +25,7 @@ record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, Row
         return false;
     }
 
-    /// Asks claims and goals of a state that the search begins in.
+    /// Checks invariants and goals in an admitted initial state.
     void watch(int[] state, long number) {
         try {
             var arrival = Arrival.at(state);
@@ -41,17 +43,16 @@ record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, Row
         }
     }
 
-    /// Refuses to take it for an answer that there is nothing to look at.
+    /// Rejects a search without initial states, in which every invariant would hold vacuously.
     ///
-    /// @param states how many states the search begins in
-    /// @throws MistakeException when it begins in none
+    /// @throws MistakeException if `states` is 0
     void require(long states) {
         if (states == 0) {
             throw none(tables, monitor);
         }
     }
 
-    /// That constraints leave out every state that a search could begin in.
+    /// Returns the error for constraints that prune every initial state.
     static MistakeException none(Tables tables, Monitor monitor) {
         var initial = tables.initial();
         var claims = tables.instance().model().claims();
@@ -68,14 +69,12 @@ record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, Row
                         Mistake.Kind.NO_INITIAL_STATE,
                         site,
                         tables.beginsElsewhere()
-                                ? "the search begins in a state that a constraint leaves out, so"
-                                        + " there is nothing to explore: constraint="
+                                ? "there is nothing to explore, because the start state" + " is pruned by the constraint "
                                         + names
-                                : "no initial state is left, so there is nothing to explore:"
-                                        + " a constraint leaves out every one: constraint=%s states=%d"
+                                : "there is nothing to explore,"
+                                        + (" because the constraint %s prunes every" + " initial state (%d in total)")
                                                 .formatted(names, initial.size()),
-                        "A constraint says where the search goes on, not where it ends: it must be"
-                                + " true at the start.")
+                        "A constraint must be true in the states to explore. Check" + " whether its condition is inverted or too strict.")
                 .asException();
     }
 }

@@ -10,11 +10,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Iterative deepening: searches depth-first to one level, then again to one level more, until
-/// nothing lies deeper.
+/// Repeats depth-first search with an increasing depth limit until the state space is
+/// exhausted.
 ///
-/// What it finds is as near as anything can be, since all that is nearer was looked at before. The
-/// price is that every level is expanded once for each level below it.
+/// Counterexamples are shortest, at the cost of expanding each level once per deeper level.
 record IterativeDeepening(
         Tables tables, Monitor monitor, Plan plan, Control control, Progress.Listener listener)
         implements SearchAlgorithm {
@@ -38,7 +37,7 @@ record IterativeDeepening(
         }
     }
 
-    /// What was found holds on to no more than itself.
+    /// Does nothing, because each iteration releases its own resources.
     @Override
     public void close() {}
 }

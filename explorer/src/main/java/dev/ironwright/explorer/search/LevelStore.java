@@ -21,11 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where the levels of a search on a cluster lie: in the folder of a checkpoint, where it is saved after
-/// each of them, or in a temporary one.
+/// Stores the levels of a distributed search in a temporary folder, or in a checkpoint folder
+/// whose manifest is updated after each level.
 ///
-/// Expanded levels keep only fingerprints, so a recheck recomputes them in a second folder.
-/// The manifest switches to that folder once the recheck has reached the saved depth.
+/// Expanded levels retain only fingerprints, so after a model change they are recomputed in a
+/// second folder. The manifest switches to that folder once the saved depth is reached.
 final class LevelStore implements AutoCloseable {
 
     private static final ImmutableLongArray NONE = ImmutableLongArray.of();
@@ -64,7 +64,7 @@ final class LevelStore implements AutoCloseable {
         var manifest = CheckpointFolder.read(folder);
         if (!isOfCluster(manifest)) {
             throw new CheckpointException(
-                    "this search was not saved on a cluster: folder=%s. Resume it without a cluster."
+                    ("the checkpoint in %s was not written by a cluster search. Resume" + " it without a cluster.")
                             .formatted(folder));
         }
         checkpoint = Optional.of(CheckpointFolder.reopen(folder));
@@ -122,7 +122,7 @@ final class LevelStore implements AutoCloseable {
         try {
             return new LevelFiles(Files.createTempDirectory(SpareFolder.find(), "ironwright-"));
         } catch (IOException e) {
-            throw new DiskException("no folder for states: " + SpareFolder.find(), e);
+            throw new DiskException("cannot create a temporary folder for states in " + SpareFolder.find(), e);
         }
     }
 
@@ -130,17 +130,17 @@ final class LevelStore implements AutoCloseable {
         return files;
     }
 
-    /// How many levels were finished when the search was saved; 0 for one that begins.
+    /// Returns the number of finished levels in the checkpoint, or 0 for a new search.
     int saved() {
         return saved;
     }
 
-    /// What was to be known of a level.
+    /// Reads the summary of a finished level.
     FinishedLevel read(int level) {
         return coding.read(files.finished(level), FinishedLevel.class);
     }
 
-    /// Says that a level is finished; a search that goes on begins after it.
+    /// Marks a level as finished, so that a resumed search starts after it.
     void finish(int level, FinishedLevel summary) {
         files.finish(level, coding.write(summary.withoutValues()));
         checkpoint.ifPresent(folder -> save(folder, level, summary));
@@ -174,7 +174,7 @@ final class LevelStore implements AutoCloseable {
         try {
             folder.write(new Manifest(subject, wanted.orElseThrow().request(), position, counts));
         } catch (IOException e) {
-            throw new DiskException("a checkpoint cannot be written: " + files.folder(), e);
+            throw new DiskException("cannot write the checkpoint in " + files.folder(), e);
         }
     }
 

@@ -7,7 +7,8 @@ import dev.ironwright.explorer.Verdict.Limit;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// The limits of a search, and which of them was met.
+/// Enforces cancellation and the depth, state, time and memory limits of a search, and records
+/// which limit was reached.
 final class Limits {
 
     private final Plan plan;
@@ -18,8 +19,8 @@ final class Limits {
     private final long began = System.nanoTime();
     private volatile Optional<Limit> met = Optional.empty();
 
-    /// @param distinct the states found so far
-    /// @param outside the bytes of memory taken outside the heap
+    /// @param distinct supplies the number of states found
+    /// @param outside supplies the off-heap memory in use, in bytes
     Limits(Plan plan, Control control, LongSupplier distinct, LongSupplier outside) {
         this.plan = plan;
         this.control = control;
@@ -28,22 +29,21 @@ final class Limits {
         memory = new MemoryLimit(plan.storage().memory());
     }
 
-    /// What has cut the search.
+    /// Returns the limit that stopped the search, if any.
     Optional<Limit> met() {
         return met;
     }
 
-    /// The search is cut by this.
     void meet(Limit limit) {
         met = Optional.of(limit);
     }
 
-    /// A limit that was met while a level was being finished has cut nothing.
+    /// Clears a limit that did not prevent the current level from being completed.
     void forget() {
         met = Optional.empty();
     }
 
-    /// True when a level is not to be expanded; the verdict says why.
+    /// Returns true if a limit prevents the level at this depth from being expanded.
     boolean stopBefore(int depth) {
         if (depth >= plan.maxDepth()) {
             meet(Limit.DEPTH);
@@ -53,7 +53,7 @@ final class Limits {
         return met.isPresent();
     }
 
-    /// Asked often: notices when a limit is exceeded.
+    /// Records the first limit that is exceeded.
     void look() {
         if (met.isEmpty()) {
             exceeded().ifPresent(this::meet);

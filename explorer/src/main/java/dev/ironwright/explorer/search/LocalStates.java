@@ -10,18 +10,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The states of a block by the ids of this process.
+/// Translates a block of states received from another process into the value ids of this
+/// process.
 final class LocalStates {
 
     private final Tables tables;
     private final StateBlock block;
 
-    /// For each slot of the block its own here, and for each number in it the id.
+    /// Map the block's slots and value numbers to local slots and ids.
     private final int[] slots;
 
     private final int[][] ids;
 
-    /// Callers hold the lock of the tables.
+    /// The caller must hold the lock on the tables.
     LocalStates(StableStates stable, Tables tables, StateBlock block) {
         this.tables = tables;
         this.block = block;
@@ -32,14 +33,14 @@ final class LocalStates {
             slots[place] = slot;
             var names = block.namesAt(place);
             ids[place] = new int[names.size()];
-            // Number 0 is what is empty, and so is id 0 where that can be.
+            // Number 0 and id 0 both denote an empty slot.
             for (int number = 1; number < names.size(); number++) {
                 ids[place][number] = stable.id(slot, names.get(number));
             }
         }
     }
 
-    /// All states, packed so, or wider where they must be.
+    /// Packs all states with the given layout, widening it as needed.
     List<Chunk> chunks(PackedLayout narrow) {
         var all = new ArrayList<Chunk>();
         var numbers = new int[block.width()];
@@ -62,7 +63,7 @@ final class LocalStates {
                     current = new Chunk(0, current.layout().widenedFor(state, used, asleep));
                     if (!current.add(fingerprint, asleep, state, used)) {
                         throw new IllegalStateException(
-                                "a state does not fit a layout made for it");
+                                "a state does not fit the bit layout that was widened for it");
                     }
                 }
             }

@@ -5,10 +5,10 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.OptionalLong;
 
-/// The memory that a search may take: the set outside the heap and the heap together.
+/// Checks the combined heap and off-heap memory of a search against its limit.
 public final class MemoryLimit {
 
-    /// What the Java machine itself takes beside its heap, about.
+    /// The approximate non-heap overhead of the JVM.
     private static final long MACHINE = 144L << 20;
 
     /// Below this the machine's memory is not queried.
@@ -17,15 +17,15 @@ public final class MemoryLimit {
     private final OptionalLong given;
     private volatile long most;
 
-    /// @param given the bytes for the whole process; three quarters of the machine's when empty
+    /// @param given the limit for the whole process in bytes; if empty, 75% of physical memory
     public MemoryLimit(OptionalLong given) {
         this.given = given;
         most = given.isPresent() ? given.getAsLong() - MACHINE : 0;
     }
 
-    /// True when no more may be taken.
+    /// Returns true if the limit is exceeded.
     ///
-    /// @param outside the bytes outside the heap
+    /// @param outside the off-heap memory in use, in bytes
     public boolean exceeded(long outside) {
         long heap = heap();
         if (given.isEmpty()
@@ -40,8 +40,8 @@ public final class MemoryLimit {
         return outside + heap > most() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
-    /// A limit that only garbage exceeds is not exceeded; but little garbage is not worth a
-    /// collection each time.
+    /// Checks again after a garbage collection, with a margin that prevents repeated
+    /// collections from freeing only a little each.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
     private synchronized boolean overWithoutGarbage(long outside) {
         if (!over(outside, heap())) {

@@ -16,130 +16,134 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// Watches the states and steps of a search, as vectors of ids; called by many threads at once.
+/// Evaluates a model's claims (invariants, constraints and reachability goals) on the states
+/// and transitions of a search.
+///
+/// States are vectors of value ids, and claims are identified by their index in the model.
+/// Implementations must be thread-safe.
 public interface Monitor {
 
-    /// What [#violation] gives when nothing is violated.
+    /// Indicates that no claim is violated.
     int NONE = -1;
 
-    /// True when a new state satisfies every constraint, as the one does that it was reached from.
+    /// Returns true if a new state satisfies every constraint, assuming that its predecessor
+    /// does.
     boolean admits(Arrival state);
 
-    /// False when [#admits] is always true.
+    /// Returns false if [#admits] accepts every state.
     boolean constrains();
 
-    /// The constraints, by their places in the model.
+    /// Returns the indexes of the constraints.
     default List<Integer> constraints() {
         return List.of();
     }
 
-    /// The claims that can be violated, by their places in the model.
+    /// Returns the indexes of the claims that can be violated.
     default IntStream invariants() {
         return IntStream.empty();
     }
 
-    /// The first claim, by its place in the model, that a new state breaks, or [#NONE].
+    /// Returns the index of the first claim that a new state violates, or [#NONE].
     ///
-    /// @param state reached from one in which no claim is broken
+    /// @param state a state whose predecessor violates no claim
     int violation(Arrival state);
 
-    /// As [#violation], for a state that was reached from one that this was asked about too, since it was
-    /// made.
+    /// Like [#violation], for a state whose predecessor was checked by this same monitor.
     default int nextViolation(Arrival state) {
         return violation(state);
     }
 
-    /// True when this claim, or constraint, is false of a new state or of the step to it, whatever
-    /// others are.
+    /// Returns true if a new state, or the step to it, violates the given claim or constraint.
     ///
-    /// @param claim its place in the model
-    /// @param state reached from one of which it is true
+    /// @param claim the claim's index
+    /// @param state a state whose predecessor satisfies the claim
     default boolean breaks(int claim, Arrival state) {
         boolean step = state.before() != null && watchesSteps();
         return violation(state) == claim || step && stepViolation(state) == claim;
     }
 
-    /// True when some claim is about steps, so that [#stepViolation] must be asked of each.
+    /// Returns true if [#stepViolation] must be called for every transition.
     boolean watchesSteps();
 
-    /// The first claim about steps that this one breaks, or [#NONE].
+    /// Returns the index of the first claim that a transition violates, or [#NONE].
     int stepViolation(Arrival step);
 
-    /// True when every claim about steps is known to be right of a step that changes nothing here, so
-    /// that [#changeViolation] tells what other steps break.
+    /// Returns true if a stuttering step from this state is known to satisfy all step claims,
+    /// so that [#changeViolation] may be used.
     ///
     /// @param context the [#stepContext] of the state
     default boolean rightAtRest(int context, int[] state) {
         return false;
     }
 
-    /// As [#stepViolation], for a step from a state that is [#rightAtRest].
+    /// Like [#stepViolation], for a transition from a state for which [#rightAtRest] is true.
     default int changeViolation(Arrival step) {
         return stepViolation(step);
     }
 
-    /// What this looks at, given what hosts can do; nothing when it may see every step.
+    /// Returns the visibility analysis for partial-order reduction, or empty if any step may be
+    /// visible.
     default Optional<Function<LocalGraph, ClaimVisibility>> sight() {
         return Optional.empty();
     }
 
-    /// All that claims about steps see of a state, as an id, or [#NONE] when that is not known or too much
-    /// to remember steps by.
+    /// Returns an id for the parts of a state that step claims read, or [#NONE] if their
+    /// results cannot be cached.
     default int stepContext(int[] state) {
         return NONE;
     }
 
-    /// True when a step is known to be right: the same event in the same context was.
+    /// Returns true if the event is cached as satisfying all step claims in this context.
     default boolean knownRight(int context, int event) {
         return false;
     }
 
-    /// Remembers that a step was right.
+    /// Caches that the event satisfies all step claims in this context.
     default void right(int context, int event) {}
 
-    /// The goals that a new state meets, as a set of bits by their place in [#goalNames]; goals
-    /// that an earlier state met may be left out.
+    /// Returns the goals that a new state satisfies, as a bit set indexed like [#goalNames].
+    /// Goals reached earlier may be omitted.
     long goals(Arrival state);
 
     List<String> goalNames();
 
-    /// True when a state meets a goal, whether an earlier one met it or not.
+    /// Returns true if a state satisfies a goal, even one that was reached earlier.
     ///
-    /// @param goal its place in [#goalNames]
+    /// @param goal the goal's index in [#goalNames]
     default boolean meets(int goal, Arrival state) {
         return (goals(state) >>> goal & 1) != 0;
     }
 
-    /// True when the executions to goals are what is wanted of the search.
+    /// Returns true if traces to goals are the main result, and should be simplified.
     default boolean showsGoals() {
         return false;
     }
 
-    /// True when nothing more needs to happen in this state.
+    /// Returns true if the protocol may terminate in this state, so that it is not a deadlock.
     boolean isFinal(int[] state);
 
-    /// Says before a search that states will count as one that these exchanges make of each other.
+    /// Called before a search that uses symmetry reduction.
     default void expect(Symmetry symmetry) {}
 
-    /// Makes sure that what was asked since the last time has the same answer when it is renamed.
+    /// Verifies that the claims evaluated since the last call are invariant under the symmetry.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when something has not
+    /// @throws dev.ironwright.protocols.model.MistakeException if a claim is not symmetric
     default void checkLikeness() {}
 
-    /// The claim with a tuple that breaks it.
+    /// Returns the claim instantiated with the values that violate it.
     ///
-    /// @param claim what [#violation] or [#stepViolation] gave for this state or step
-    /// @param before the state before the last step; null in an initial state
+    /// @param claim the result of [#violation] or [#stepViolation]
+    /// @param before the state before the last step; null for an initial state
     Claim failure(int claim, int @Nullable [] before, int[] after);
 
-    /// The behaviour of a specification beside these states, when the claim is a refinement that the
-    /// last of them, or the step to it, breaks.
+    /// Returns the specification's behaviour along these states, if the violated claim is a
+    /// refinement.
     Optional<AbstractRun> beside(int claim, List<int[]> states);
 
-    /// How many tuples each claim was asked about, by the claims' places in the model.
+    /// Returns the number of tuples for which each claim was evaluated, by claim index.
     long[] tuples();
 
-    /// How often each premise of a claim in parts was true, by the claims' places in the model.
+    /// Returns how often each premise of a claim was true, by claim index.
     default List<Map<String, Long>> premises() {
         return Collections.nCopies(tuples().length, Map.of());
     }

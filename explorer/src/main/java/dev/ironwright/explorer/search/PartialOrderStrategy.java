@@ -22,24 +22,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Runs a search with or without partial-order reduction, as the plan says.
+/// Decides whether to use partial-order reduction, and runs the search. In automatic mode, a
+/// large search is restarted with the reduction if a trial shows that it halves the number of
+/// states.
 final class PartialOrderStrategy {
 
-    /// A counterexample is looked for again among so many states, to find a shortest one.
+    /// The state limit of the unreduced search for a shortest counterexample.
     private static final long SHORTEST = 1 << 22;
 
-    /// On so many states the reduction is tried.
+    /// The state limit of the trial.
     private static final long TRIED = 1 << 18;
 
-    /// So many times fewer states are worth beginning again.
+    /// The minimum reduction factor that justifies a restart.
     private static final double WORTH = 2;
 
     private static final PartialOrderUse REDUCED =
             new PartialOrderUse(
-                    true, "Partial-order reduction left out redundant orders of steps.");
+                    true, "Partial-order reduction pruned redundant interleavings.");
 
     private static final PartialOrderUse NOTHING =
-            new PartialOrderUse(false, "No step could be left out.");
+            new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
     private final Tables tables;
     private final Monitor monitor;
@@ -83,21 +85,21 @@ final class PartialOrderStrategy {
     }
 
     private static String sentence(String why) {
-        return "All orders of steps are explored, because " + why + ".";
+        return "All interleavings are explored, because " + why + ".";
     }
 
     private Optional<String> obstacle() {
         if (plan.maxDepth() < Integer.MAX_VALUE) {
-            return Optional.of("a limit of depth speaks of all behaviours up to it");
+            return Optional.of("partial-order reduction does not preserve depth limits");
         }
         if (plan.keepsGoing()) {
-            return Optional.of("every claim is looked for that can break");
+            return Optional.of("partial-order reduction does not support --keep-going");
         }
         if (plan.storage().identity() == Storage.Identity.EXACT) {
-            return Optional.of("states are told apart by all that they hold");
+            return Optional.of("partial-order reduction does not support exact state comparison");
         }
         if (plan.storage().checkpoints().isPresent()) {
-            return Optional.of("the search is saved to be resumed");
+            return Optional.of("partial-order reduction does not support checkpoints");
         }
         if (plan.order() != Order.BREADTH_FIRST) {
             return Optional.of("the search is not breadth-first");
@@ -109,11 +111,12 @@ final class PartialOrderStrategy {
             return Optional.of("the loss of a packet could hide a deadlock");
         }
         return monitor.sight().isEmpty()
-                ? Optional.of("what is looked for may see every step")
+                ? Optional.of("the checked property may depend on every step")
                 : PartialOrderSupport.obstacle(tables.instance());
     }
 
-    /// Runs until nothing is learnt any more; what is found before that is true, too.
+    /// Repeats the search until it discovers no new local state or packet. A counterexample
+    /// from any iteration is valid.
     private Report reduced(Function<LocalGraph, ClaimVisibility> sight) {
         var reduction = new Reduction(tables, Effort.DEFAULT, sight);
         while (true) {
@@ -135,7 +138,7 @@ final class PartialOrderStrategy {
         }
     }
 
-    /// Looks for a shorter counterexample among all orders of steps, if there are few states.
+    /// Searches for a shorter counterexample without the reduction, up to a state limit.
     private Optional<Report> shortest(Trace trace, Report found) {
         if (control.stopped()) {
             return Optional.empty();
@@ -149,18 +152,17 @@ final class PartialOrderStrategy {
                     found.withPartialOrder(
                             new PartialOrderUse(
                                     true,
-                                    "Partial-order reduction left out redundant orders of steps;"
-                                            + " there may be a shorter trace.")));
+                                    "Partial-order reduction pruned redundant" + " interleavings; there may be a shorter trace.")));
         }
         return Optional.of(
                 again.withPartialOrder(
                         new PartialOrderUse(
                                 false,
-                                "Found with partial-order reduction, and then the shortest among"
-                                        + " all orders.")));
+                                "Partial-order reduction found a counterexample, and" + " an unreduced search then found the shortest one.")));
     }
 
-    /// Begins with all orders, and again with fewer when there are many states and it is worth it.
+    /// Starts without the reduction, and restarts with it if the search is large and would
+    /// benefit.
     private Report auto() {
         var all =
                 new RestartableReduction(
@@ -171,7 +173,7 @@ final class PartialOrderStrategy {
                 : report.withPartialOrder(tried);
     }
 
-    /// What a search says that is cut, where all behaviours of up to so many states are known to be right.
+    /// Raises the depth of an incomplete result to the depth that an earlier search completed.
     private static Report knowing(int whole, Report cut) {
         return cut.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
                         && depth < whole
@@ -179,7 +181,7 @@ final class PartialOrderStrategy {
                 : cut;
     }
 
-    /// Tries the reduction on some states, and compares how many there are up to the same depth.
+    /// Runs a trial with the reduction, and compares the state counts at the same depth.
     private boolean gains(List<Long> counts) {
         var reduction = new Reduction(tables, Effort.DEFAULT, monitor.sight().orElseThrow());
         var some =
@@ -195,7 +197,7 @@ final class PartialOrderStrategy {
         }
         int level = Math.min(counts.size(), some.counts().size()) - 1;
         double factor = counts.get(level) / (double) some.counts().get(level);
-        var why = "partial-order reduction makes states only %.1f times fewer".formatted(factor);
+        var why = "partial-order reduction shrinks the state space only by a factor of %.1f".formatted(factor);
         tried = new PartialOrderUse(false, sentence(why));
         return factor >= WORTH;
     }
@@ -208,10 +210,10 @@ final class PartialOrderStrategy {
         return new BreadthFirst(tables, monitor, now, control, listener, standing);
     }
 
-    /// Searches, and says what came of it.
+    /// Runs a search and builds its report.
     Report run(SearchAlgorithm searching, PartialOrderUse use) {
         try (var search = searching) {
-            // The monitor tells of each goal once.
+            // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
             goals = exploration.goals();
             listener.on(new Progress.Began(Progress.Phase.TRACE));

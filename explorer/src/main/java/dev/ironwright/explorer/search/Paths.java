@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Rebuilds traces from the predecessor of each state.
+/// Reconstructs traces by following predecessor links back to an initial state and replaying
+/// the transitions.
 class Paths {
 
     final Tables tables;
@@ -32,7 +33,7 @@ class Paths {
         rows = new Row[tables.rowsAtMost()];
     }
 
-    /// An execution as vectors: the states, and the event before each but the first.
+    /// A trace in the search's internal form: state vectors, and the events between them.
     record Path(List<int[]> states, List<Event> events) {
 
         int[] last() {
@@ -45,7 +46,7 @@ class Paths {
         }
     }
 
-    /// The execution that first reached the state with this number.
+    /// Returns the path by which the state with this number was first reached.
     Path to(long number) {
         int place = Findings.initialPlace(number);
         var ordinals = place < 0 ? predecessorLookup.of(number) : List.of(place);
@@ -55,7 +56,7 @@ class Paths {
         return path;
     }
 
-    /// Origins that a log of states tells.
+    /// Returns a lookup that reads predecessors from the state log.
     static PredecessorLookup logged(ChunkLog log) {
         return state -> {
             var ordinals = new ArrayList<Integer>();
@@ -69,18 +70,18 @@ class Paths {
         };
     }
 
-    /// Adds the step with this place among those of the path's last state.
+    /// Extends a path by the transition with this index in its last state.
     void step(Path path, int ordinal) {
         var taken = taken(path.last(), ordinal);
         path.states.add(taken.after);
         path.events.add(taken.event);
     }
 
-    /// A step and the state after it.
+    /// A replayed transition and the resulting state vector.
     @SuppressWarnings("ArrayRecordComponent")
     record Taken(Event event, int[] after) {}
 
-    /// The step with this place among those of a state.
+    /// Applies the transition with this index to a state.
     Taken taken(int[] state, int ordinal) {
         int n = tables.rowsOf(state, rows);
         int rest = ordinal;
@@ -92,15 +93,15 @@ class Paths {
             }
             rest -= rows[r].size();
         }
-        throw new IllegalStateException("a state has no such step: ordinal=" + ordinal);
+        throw new IllegalStateException("the state has no transition with index " + ordinal);
     }
 
-    /// Where executions begin.
     List<int[]> initial() {
         return initial;
     }
 
-    /// All states of an execution, those before the search began included.
+    /// Returns the states of a path, preceded by those of the trace from which the search
+    /// started.
     List<int[]> whole(Path path) {
         var values = new Values(tables);
         var before = tables.leadIn().map(Trace::states).orElse(List.of());
@@ -110,7 +111,7 @@ class Paths {
                 .toList();
     }
 
-    /// The path as values, after what came before the search began.
+    /// Converts a path to model values, preceded by the trace from which the search started.
     Trace trace(Path path) {
         var values = new Values(tables);
         var before = tables.leadIn().orElseGet(() -> alone(values.of(path.states.getFirst())));
@@ -122,7 +123,7 @@ class Paths {
         return new Trace(before.initial(), transitions);
     }
 
-    /// An execution at whose end this claim is false.
+    /// Returns the verdict for a path that ends in a violation of the claim.
     Verdict violated(Monitor monitor, int claim, Path path) {
         var trace = trace(path);
         var name = tables.instance().model().claims().get(claim).name();

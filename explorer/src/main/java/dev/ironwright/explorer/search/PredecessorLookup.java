@@ -2,12 +2,12 @@ package dev.ironwright.explorer.search;
 
 import java.util.List;
 
-/// Says how each state was first reached.
+/// Looks up the path by which the search first reached a state.
 @FunctionalInterface
 interface PredecessorLookup {
 
-    /// The place of an initial state, and then of each step among those of the state before.
+    /// Returns the index of the initial state, followed by the index of each transition taken.
     ///
-    /// @param state its number
+    /// @param state the state number
     List<Integer> of(long state);
 }

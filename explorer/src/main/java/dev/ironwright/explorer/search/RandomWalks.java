@@ -22,10 +22,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Takes random walks until one ends badly. The same seed takes the same walks.
+/// Simulates random executions until one ends in a violation, a deadlock or a model error. The
+/// same seed produces the same executions.
 ///
-/// Reads the same local tables as the exhaustive search. For one thread at a time; a step of the
-/// model that does not return does not return here either.
+/// Uses the same transition tables as exhaustive search. Not thread-safe, and model code runs
+/// without a timeout.
 public final class RandomWalks {
 
     private final Tables tables;
@@ -37,10 +38,10 @@ public final class RandomWalks {
     private OptionalInt shrunkFrom = OptionalInt.empty();
     private BooleanSupplier late = () -> false;
 
-    /// The goals met, as [Monitor#goals] has them.
+    /// The reached goals, as a bit set.
     private long met;
 
-    /// @param tables the tables of the instance, which the monitor reads too
+    /// @param tables the transition tables, shared with the monitor
     public RandomWalks(Tables tables, Monitor monitor, WalkPlan plan) {
         this.tables = tables;
         this.monitor = monitor;
@@ -50,7 +51,7 @@ public final class RandomWalks {
         next = new Arrival(tables.width());
     }
 
-    /// Walks for so long at most; the listener hears after each walk.
+    /// Runs the simulation with a time limit, notifying the listener after each walk.
     @CheckReturnValue
     public WalkReport run(Control control, Duration most, Consumer<WalkReport.Lengths> listener) {
         long began = System.nanoTime();
@@ -58,7 +59,7 @@ public final class RandomWalks {
         return run(control, listener);
     }
 
-    /// Walks; the listener hears after each walk.
+    /// Runs the simulation, notifying the listener after each walk.
     @CheckReturnValue
     public WalkReport run(Control control, Consumer<WalkReport.Lengths> listener) {
         var began = System.nanoTime();
@@ -94,22 +95,23 @@ public final class RandomWalks {
                 .toList();
     }
 
-    /// Nothing bad was met. No depth was explored whole, so none is claimed.
+    /// The verdict if no violation was found. Its depth is 0, because no level was explored
+    /// completely.
     private static Verdict clean(Verdict.Limit limit) {
         return new Verdict.HoldsWithin(limit, 0, List.of());
     }
 
-    /// A step that is enabled.
+    /// An enabled transition that the walk can take next.
     private record Open(Row row, int transition) {}
 
-    /// One walk, which remembers where it has been.
+    /// One random execution and the path that it has taken so far.
     private final class Walk {
 
         private final int number;
         private final SplittableRandom random;
         private final Path path = new Path(new ArrayList<>(), new ArrayList<>());
 
-        /// @param number its place among all walks, from 0
+        /// @param number the zero-based index of the walk
         Walk(int number, SplittableRandom random) {
             this.number = number;
             this.random = random;
@@ -164,14 +166,14 @@ public final class RandomWalks {
                     : Optional.of(new ExecutionEnd.Breaks(broken));
         }
 
-        /// True when a walk may go there: a state that a constraint leaves out is of interest only when
-        /// a claim is false of it.
+        /// Returns true if a walk may enter the state: it satisfies the constraints or violates
+        /// a claim.
         private boolean tells(Arrival state) {
             return monitor.admits(state) || ExecutionEnd.broken(monitor, state) != Monitor.NONE;
         }
 
-        /// Takes a step, but into no state that a constraint leaves out unless a claim is false there;
-        /// false when there is none.
+        /// Takes a random step to a state that the walk may enter. Returns false if there is
+        /// none.
         private boolean step(List<Open> open) {
             while (!open.isEmpty()) {
                 var step = open.remove(choice(open));
@@ -203,7 +205,7 @@ public final class RandomWalks {
             };
         }
 
-        /// Each with a weight that falls with how often it was taken.
+        /// Chooses a transition, favouring those taken least often.
         private int weighed(List<Open> open) {
             double all = 0;
             for (var step : open) {

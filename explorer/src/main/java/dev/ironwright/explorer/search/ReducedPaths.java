@@ -9,10 +9,11 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.Arrays;
 import java.util.List;
 
-/// Rebuilds real traces after symmetry reduction, which keeps one state for many.
+/// Reconstructs concrete traces from a symmetry-reduced search.
 ///
-/// A step is known by its place among those of the state that stands for the one it was taken from. It
-/// is taken there, and what it leads to is renamed back; some step of the real state leads there.
+/// Stored transition indexes refer to canonical states. Each transition is applied to the
+/// canonical state, the result is permuted back, and the concrete transition that reaches it is
+/// looked up.
 final class ReducedPaths extends Paths {
 
     private final Symmetry symmetry;
@@ -48,6 +49,6 @@ final class ReducedPaths extends Paths {
                 }
             }
         }
-        throw new IllegalStateException("a renamed step is none of the state's");
+        throw new IllegalStateException("no concrete step matches a step of the symmetry-reduced trace");
     }
 }

@@ -9,11 +9,11 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.util.Optional;
 
-/// A worker with symmetry reduction: keeps one of all states that differ only by swapping
-/// interchangeable hosts or values.
+/// A search worker that applies symmetry reduction by storing one canonical state per
+/// equivalence class.
 ///
-/// Claims are asked about the state that was reached, not about the one that is kept for it: the two
-/// differ in all that was renamed, the former and the one before it in what the step changed.
+/// Claims are evaluated on the successor before it is canonicalized, because incremental
+/// evaluation relies on it differing from its predecessor only by one step.
 final class ReducingWorker extends Worker {
 
     private final Classes classes;
@@ -30,16 +30,16 @@ final class ReducingWorker extends Worker {
         expandOthers();
     }
 
-    /// Knows the class of a state by a word; for one thread.
+    /// Computes the visited-set key of a state's symmetry class. Not thread-safe.
     ///
-    /// @param view gives the state that is kept a word that no other has; its fingerprint without
+    /// @param view provides collision-free keys; if empty, fingerprints are used
     record Classes(CanonicalStates canonical, Optional<StateTree.View> view) {
 
         static Classes of(Symmetry symmetry, Optional<StateTree> tree) {
             return new Classes(symmetry.canonical(), tree.map(StateTree::view));
         }
 
-        /// A word is one run's own, a fingerprint is not.
+        /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
         long known(int[] kept, long saved, Tables tables) {
             return view.isEmpty() ? saved : wordOf(kept, tables);
         }
@@ -49,8 +49,8 @@ final class ReducingWorker extends Worker {
             return view.orElseThrow().word();
         }
 
-        /// The image of a channel may be one that nothing was sent over so far, so slots may be more
-        /// afterwards.
+        /// May allocate slots, because a permutation can map a channel to one that has not been
+        /// used yet.
         long word(int[] state, Tables tables) {
             long fingerprint = canonical.find(state);
             return view.isEmpty() ? fingerprint : wordOf(canonical.state(), tables);
@@ -68,8 +68,7 @@ final class ReducingWorker extends Worker {
         return next.changes() == 0 ? word : classes.word(next.state(), tables);
     }
 
-    /// A step that may be left out because it commutes with another one leads to a state of another
-    /// name, so all are taken.
+    /// Stores an empty sleep set, because canonicalization renames the hosts.
     @Override
     long keep(int candidate) {
         var canonical = classes.canonical;

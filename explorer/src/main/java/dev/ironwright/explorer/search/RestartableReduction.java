@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// A state reduction that is given up for a better one when there are many states.
+/// Wraps a state reduction, and aborts the search at a size threshold if restarting with
+/// another reduction would pay off.
 final class RestartableReduction implements StateReduction {
 
     private final StateReduction now;
@@ -18,7 +19,8 @@ final class RestartableReduction implements StateReduction {
     private boolean asked;
     private boolean turned;
 
-    /// @param better asked once with how many states were found up to each level
+    /// @param better decides whether to restart; called once, with the cumulative state count
+    ///   of each level
     RestartableReduction(StateReduction now, long many, Predicate<List<Long>> better) {
         this.now = now;
         this.many = many;
@@ -35,12 +37,12 @@ final class RestartableReduction implements StateReduction {
         return turned;
     }
 
-    /// True when the search was given up.
+    /// Returns true if the search was aborted for a restart.
     boolean turned() {
         return turned;
     }
 
-    /// How many states were found up to each level.
+    /// Returns the cumulative number of states at each level.
     List<Long> counts() {
         return List.copyOf(counts);
     }

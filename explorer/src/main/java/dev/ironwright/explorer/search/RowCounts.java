@@ -13,9 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// How often one worker used each row, and how often each action led to a new state.
+/// One worker's coverage counters: uses of each transition-table row, and new states per
+/// action.
 ///
-/// What was enabled and what was skipped follows from the rows, so nothing is counted per successor.
+/// The counts of enabled and disabled actions are later derived from the rows, which avoids
+/// updating a counter for every successor.
 final class RowCounts {
 
     private long[] visits = new long[64];
@@ -44,7 +46,7 @@ final class RowCounts {
         visits[id] += times;
     }
 
-    /// Rows that are visited together from now on.
+    /// Registers rows that share one visit counter.
     Counted newBundle(List<Row> rows) {
         var bundle = new Counted(bundles.size(), rows);
         bundles.add(bundle);
@@ -58,7 +60,7 @@ final class RowCounts {
         bundleVisits[bundle.id()]++;
     }
 
-    /// Counts for each row what was counted for bundles; before anything is read.
+    /// Adds the bundle counters to the row counters. Must be called before they are read.
     void settle() {
         for (var bundle : bundles) {
             bundle.all().forEach(row -> visit(row, bundleVisits[bundle.id()]));
@@ -73,7 +75,7 @@ final class RowCounts {
         }
     }
 
-    /// Counts a state for every constraint that it breaks.
+    /// Counts a pruned state once for each constraint that it violates.
     void leaveOut(Arrival state, Monitor monitor) {
         for (int constraint : monitor.constraints()) {
             if (monitor.breaks(constraint, state)) {
@@ -82,7 +84,7 @@ final class RowCounts {
         }
     }
 
-    /// Starts from what was counted before.
+    /// Restores the counters from a checkpoint.
     void restore(Counts before) {
         visits = Arrays.copyOf(before.visits().toArray(), Math.max(64, before.visits().length()));
         Arrays.setAll(fresh, before.fresh()::get);
@@ -91,12 +93,12 @@ final class RowCounts {
         stopped = before.stopped();
     }
 
-    /// How many tuples each claim was asked about before the search was brought back.
+    /// Returns each claim's evaluation count at the checkpoint, if the search was resumed.
     Optional<ImmutableLongArray> asked() {
         return asked;
     }
 
-    /// Counts a state from which nothing happens until clocks go on that have shown their last tick.
+    /// Counts a state that is blocked only by the clock bound.
     void stop() {
         stopped++;
     }
@@ -105,12 +107,13 @@ final class RowCounts {
         return stopped;
     }
 
-    /// How many states a constraint left out since the search began or was brought back.
+    /// Returns the number of states that a constraint pruned since the search started or
+    /// resumed.
     long leftOut(int constraint) {
         return leftOut[constraint];
     }
 
-    /// How many it left out before the search was brought back; some of them are counted again.
+    /// Returns the number pruned before the checkpoint, which may overlap with later counts.
     long leftOutBefore(int constraint) {
         return constraint < leftOutBefore.length() ? leftOutBefore.get(constraint) : 0;
     }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Finds the rows of packed states, several at once by the bits that decide them.
+/// Looks up the enabled transitions of a bit-packed state.
 ///
-/// Of the rows of a state most are empty: a host that has nothing to do, a packet that it skips. Here
-/// rows that hang on few bits together are found by one look at those bits, the empty ones left out.
-/// Belongs to one worker and one layout.
+/// Most transition-table rows that apply to a state are empty. This index groups rows that
+/// depend on only a few bits of the state, so that one array access finds all non-empty rows of
+/// a group. An instance belongs to one worker and one bit layout.
 final class RowIndex {
 
-    /// How many bits may decide a bundle: all of them that are used should stay near the processor.
+    /// The maximum key width, chosen so that the lookup arrays stay in the CPU cache.
     private static final int MOST_BITS = 14;
 
     private final PackedLayout layout;
@@ -35,17 +35,19 @@ final class RowIndex {
     private int count;
     private int enabled;
 
-    /// Where some of the rows are found.
+    /// A group of transition-table rows that are looked up with one key extracted from the
+    /// packed state.
     private static final class Part {
         final RowSource[] sources;
 
-        /// The bits that decide, of one word of a packed state and of others.
+        /// The key bits: a mask for the first word, then those of any other words.
         final int word;
 
         final long mask;
         final Word[] others;
 
-        /// By those bits; none when they are too many, and then there is one source.
+        /// Indexed by key. Empty if the key is too wide, in which case there is only one
+        /// source.
         final @Nullable Counted[] bundles;
 
         Part(List<RowSource> sources, List<Word> words, int bits) {
@@ -65,7 +67,8 @@ final class RowIndex {
         }
     }
 
-    /// Those bits of a word that decide, and their place in the key.
+    /// The bits of one 64-bit word of a packed state that belong to a lookup key, and their
+    /// offset in the key.
     private record Word(int place, long mask, int shift) {}
 
     RowIndex(Tables tables, PackedLayout layout, RowCounts tally) {
@@ -78,7 +81,7 @@ final class RowIndex {
         parts = parts(sources);
     }
 
-    /// True when this finds rows of states that are packed so.
+    /// Returns true if this index is valid for the layout and the current number of slots.
     boolean suits(PackedLayout other, Tables tables) {
         return layout.alike(other) && slots == tables.slots();
     }
@@ -107,7 +110,7 @@ final class RowIndex {
         return all.toArray(Part[]::new);
     }
 
-    /// The bits that decide a source's row beside those of these slots.
+    /// Returns the number of key bits that a source needs in addition to the given slots.
     private int moreBits(RowSource source, BitSet deciding) {
         return slots(source).filter(slot -> !deciding.get(slot)).map(layout::bits).sum();
     }
@@ -157,7 +160,7 @@ final class RowIndex {
         }
     }
 
-    /// How many bundles of rows were found.
+    /// Returns the number of bundles found.
     int count() {
         return count;
     }
@@ -166,12 +169,12 @@ final class RowIndex {
         return found[i];
     }
 
-    /// The place of a bundle's first transition among all of the state.
+    /// Returns the index of a bundle's first transition among those of the state.
     int ordinal(int i) {
         return ordinals[i];
     }
 
-    /// How many transitions all rows have together.
+    /// Returns the total number of transitions found.
     int enabled() {
         return enabled;
     }
@@ -224,7 +227,8 @@ final class RowIndex {
         return bundle;
     }
 
-    /// Rows that are found together, counted by an id.
+    /// Transition-table rows that are looked up together, with the id of their shared visit
+    /// counter.
     record Counted(int id, List<Row> all, Bundle rows) {
 
         Counted(int id, List<Row> all) {

@@ -6,12 +6,12 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.tables.Tables;
 
-/// The search algorithms. All share the [Worker], which expands states; they differ in which state
-/// comes next.
+/// A state-space search algorithm. All implementations expand states with a [Worker], and
+/// differ in the order of expansion.
 sealed interface SearchAlgorithm extends AutoCloseable
         permits BreadthFirst, ClusterSearch, DepthFirst, IterativeDeepening {
 
-    /// The search that a plan asks for.
+    /// Creates the algorithm that the plan specifies.
     static SearchAlgorithm of(
             Tables tables,
             Monitor monitor,
@@ -26,15 +26,15 @@ sealed interface SearchAlgorithm extends AutoCloseable
         };
     }
 
-    /// Explores until the space is exhausted, something was found, or a limit was met.
+    /// Explores until no state is left, a violation is found or a limit is reached.
     Exploration run();
 
-    /// Whether states were kept that stand for others.
+    /// Reports whether symmetry reduction was used.
     default SymmetryUse symmetry() {
         return SymmetryUse.NONE;
     }
 
-    /// Forgets how states were reached, which the exploration asks for.
+    /// Releases the predecessor links. Traces must be built before this call.
     @Override
     void close();
 }

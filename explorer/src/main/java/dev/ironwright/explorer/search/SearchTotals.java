@@ -3,17 +3,14 @@ package dev.ironwright.explorer.search;
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
 
-/// What a search counted beside its states.
+/// The coverage and pruning statistics of a search, summed over all workers.
 interface SearchTotals {
 
-    /// What was exercised.
     Coverage coverage();
 
-    /// The states from which nothing happens until clocks go on that have shown their last tick.
+    /// Returns the number of states that are blocked only by the clock bound.
     long stopped();
 
-    /// What a constraint left out.
-    ///
-    /// @param constraint its place in the model
+    /// Returns the number of states pruned by the constraint with this index in the model.
     Edge.LeftOut leftOut(int constraint);
 }

@@ -6,10 +6,11 @@ import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 
-/// A worker whose successors belong to other partitions, where it turns out which of them are new.
+/// A worker of a distributed search, which sends each successor to the partition that owns it
+/// for duplicate detection.
 ///
-/// The number of a state is its place in the chunk that is being expanded; what is found of a successor
-/// is told of the state before it.
+/// States are numbered by their index in the current chunk. A finding in a successor is
+/// attributed to its parent.
 final class SendingWorker extends Worker {
 
     private final Monitor monitor;
@@ -31,7 +32,7 @@ final class SendingWorker extends Worker {
         expandOthers();
     }
 
-    /// Expands states and sends what follows.
+    /// Expands states and sends their successors.
     void send(Chunk states) {
         chunk = states;
         expand(states);
@@ -67,7 +68,8 @@ final class SendingWorker extends Worker {
         outbox.addLeftOut(candidates.batch().fingerprint(candidate), broken, next.state());
     }
 
-    /// Asked without a memory of goals that were met: a task may be done again elsewhere.
+    /// Bypasses the monitor's record of reached goals, so that a retried task reports them
+    /// again.
     @Override
     long goals() {
         long met = 0;

@@ -18,15 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Of the shortest executions with some ending, the one in which the acting host changes and faults
-/// happen least often.
+/// Selects, among the shortest traces to a violation, goal or deadlock, the one with the fewest
+/// faults and switches between hosts.
 ///
-/// Goes through the levels once more, keeping for each state and each host that acted last the best
-/// way there. What decides between ways that are equally good is read from values, never from ids
-/// or from which worker was faster, so the same execution is found whatever the number of workers.
+/// Repeats the breadth-first search, keeping the cheapest path for each state and last acting
+/// host. Ties are broken by values rather than ids, so the result does not depend on worker
+/// scheduling.
 final class SimplestTrace {
 
-    /// The states after which it gives up: the way there takes as long as the search did.
+    /// The state limit, since this pass can take as long as the original search.
     static final int MOST = 200_000;
 
     private static final Comparator<Link> BEST =
@@ -49,12 +49,12 @@ final class SimplestTrace {
 
     private final List<Link> ends = new ArrayList<>();
 
-    /// Those in states that a constraint leaves out, for when there are no others.
+    /// Paths that end in a pruned state, used only if there are no others.
     private final List<Link> endsBeyond = new ArrayList<>();
 
     private int states;
 
-    /// @param length the states of a shortest execution with this ending
+    /// @param length the number of states in a shortest trace with this outcome
     SimplestTrace(Tables tables, Monitor monitor, ExecutionEnd ending, int length) {
         this.tables = tables;
         this.monitor = monitor;
@@ -64,14 +64,14 @@ final class SimplestTrace {
         next = new Arrival(tables.width());
     }
 
-    /// A state, with the best way to it by the host that acted last.
+    /// A state, with the cheapest path to it for each last acting host.
     @SuppressWarnings("ArrayRecordComponent")
     private record Place(long fingerprint, int[] state, Map<Integer, Link> best) {}
 
-    /// The last step of a way to a state.
+    /// The last step of a path, with the path's total cost.
     ///
-    /// @param from the way to the state before; null where the way begins
-    /// @param last the host that acted last, or -1
+    /// @param from the previous step; null at the initial state
+    /// @param last the last acting host, or -1
     private record Link(
             int cost, int faults, int last, @Nullable Link from, Place to, @Nullable Event by) {}
 
@@ -83,7 +83,7 @@ final class SimplestTrace {
         return link.from == null ? -1 : link.from.last;
     }
 
-    /// The best execution; empty when there are too many states on the way.
+    /// Returns the simplest path, or empty if the state limit is exceeded.
     Optional<Path> from(List<int[]> initial) {
         for (var state : initial) {
             var place = place(tables.fingerprint(state), state);

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// States on their way to the partitions that their fingerprints say, in blocks.
+/// Buffers outgoing states of a distributed search in one block per destination partition,
+/// which is chosen by fingerprint.
 ///
-/// The first slot of a sent state is its [StateOrigin]; those of the state follow.
+/// Each state is prefixed with a slot that holds its [StateOrigin].
 final class StateOutbox {
 
-    /// A block with so many states is sent.
+    /// The number of states at which a block is sent.
     private static final int MANY = 1 << 14;
 
     private final Tables tables;
@@ -36,7 +37,7 @@ final class StateOutbox {
     private final Map<ImmutableLongArray, Integer> ids = new HashMap<>();
     private final List<PartitionData> ready = new ArrayList<>();
 
-    /// @param onSending told of each block before it is sent
+    /// @param onSending called before each block is sent
     StateOutbox(
             Tables tables, StableStates stable, LevelTask task, Consumer<StateBlock> onSending) {
         this.tables = tables;
@@ -74,15 +75,15 @@ final class StateOutbox {
         }
     }
 
-    /// Sends a state that is perhaps new.
+    /// Queues a successor.
     ///
-    /// @param from the fingerprint of the state before
-    /// @param action the place of the action that led there, or -1
+    /// @param from the fingerprint of its predecessor
+    /// @param action the index of the action that produced it, or -1
     void add(long fingerprint, long from, long asleep, int action, int[] state) {
         put(fingerprint, from, asleep, action + 1, state);
     }
 
-    /// Sends a state that constraints leave out, to be counted.
+    /// Queues a pruned state, which is only counted.
     void addLeftOut(long fingerprint, long constraints, int[] state) {
         put(fingerprint, 0, 0, markId(StateOrigin.leftOut(constraints)), state);
     }
@@ -113,14 +114,14 @@ final class StateOutbox {
         }
     }
 
-    /// Sends what is left.
+    /// Flushes all partial blocks.
     void close() {
         for (int partition = 0; partition < blocks.length; partition++) {
             send(partition);
         }
     }
 
-    /// What is ready to go; each is given once.
+    /// Removes and returns the completed blocks.
     List<PartitionData> take() {
         var all = List.copyOf(ready);
         ready.clear();

@@ -14,10 +14,12 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.List;
 import java.util.Optional;
 
-/// Strategy for state reduction: none, exact, symmetry or partial order.
+/// Determines how a search identifies states and which ones it stores: by fingerprint, by exact
+/// comparison, or with symmetry or partial-order reduction.
 interface StateReduction {
 
-    /// As the plan says, where the model declares what is interchangeable.
+    /// Returns the strategy for a plan. Symmetry reduction requires the model to declare a
+    /// symmetry.
     static StateReduction of(Tables tables, Monitor monitor, Plan plan) {
         var tree =
                 plan.storage().identity() == Identity.EXACT
@@ -33,47 +35,49 @@ interface StateReduction {
 
     Worker worker(Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock);
 
-    /// The word that a state is known by.
+    /// Returns the state's key in the visited set.
     default long word(int[] state, Tables tables) {
         return tables.fingerprint(state);
     }
 
-    /// The bytes of heap that it takes.
+    /// Returns the heap memory in use, in bytes.
     default long bytes() {
         return 0;
     }
 
-    /// The state that stands for this one.
+    /// Returns the state to store instead of the given one.
     int[] representative(int[] state);
 
-    /// Is told the initial states before all else.
+    /// Validates the initial states before the search starts.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when some of them are missing
+    /// @throws dev.ironwright.protocols.model.MistakeException if they are not closed under the
+    ///   symmetry
     default void begin(List<int[]> initial) {}
 
-    /// Verifies that what was left out since it was last asked is like what was kept.
+    /// Checks the reduction's assumptions against the steps reached since the last call.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when something is not
+    /// @throws dev.ironwright.protocols.model.MistakeException if the model violates them
     default void verify() {}
 
     Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial);
 
-    /// Of so many levels, those of which all behaviours were looked at.
+    /// Returns how many of the finished levels cover all executions of their length.
     default int wholeLevels(int levels) {
         return levels;
     }
 
-    /// Asked before each level: true when the search is to end here, because there is a better one.
+    /// Called before each level. Returns true to abort, so that the search can restart with
+    /// another reduction.
     default boolean turnsBack(long distinct) {
         return false;
     }
 
-    /// What is to be said about it.
+    /// Reports whether symmetry reduction was used.
     default SymmetryUse use() {
         return SymmetryUse.NONE;
     }
 
-    /// Every state stands for itself.
+    /// No reduction: every state is stored, and identified by its fingerprint.
     record ForItself(Tables tables) implements StateReduction {
 
         @Override
@@ -93,7 +97,7 @@ interface StateReduction {
         }
     }
 
-    /// Every state stands for itself, and no two are known by one word.
+    /// No reduction: every state is stored, and identified by a collision-free key.
     record Exactly(StateTree tree, Tables tables) implements StateReduction {
 
         @Override
@@ -123,9 +127,9 @@ interface StateReduction {
         }
     }
 
-    /// One state stands for all that it can be renamed to.
+    /// Symmetry reduction: one canonical state represents all of its permutations.
     ///
-    /// @param tree tells those exactly apart
+    /// @param tree provides collision-free keys, if the search is exact
     record ForItsClass(
             Symmetry symmetry,
             Tables tables,
@@ -186,17 +190,18 @@ interface StateReduction {
             int left = steps.left();
             var images =
                     left == 0
-                            ? "and all of their images were too."
-                            : "but of their images %,d were not compared with theirs."
+                            ? "including all of their permutations."
+                            : "but %,d permuted steps were not checked."
                                     .formatted(left);
             return new SymmetryUse(
                     true,
-                    "%,d steps were compared with what they are when %s change places, %s"
+                    "%,d steps were checked for symmetry in the %s, %s"
                             .formatted(steps.compared(), symmetry.words(), images));
         }
     }
 
-    /// Partial-order reduction: redundant orders of steps are left out, and packets that nobody will receive.
+    /// Partial-order reduction: prunes redundant interleavings, and removes packets that can
+    /// never be received.
     record InSomeOrder(Reduction reduction, Tables tables) implements StateReduction {
 
         @Override

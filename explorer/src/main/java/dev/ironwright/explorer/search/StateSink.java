@@ -1,19 +1,19 @@
 package dev.ironwright.explorer.search;
 
-/// Where a worker puts the states that it is the first to find.
+/// Receives the new states that a search worker discovers.
 interface StateSink {
 
-    /// True when this state, which the search has just been told to look at, was not looked at before.
+    /// Returns true on the first visit to a state. Depth-limited searches can revisit states.
     default boolean isFirst(long fingerprint) {
         return true;
     }
 
-    /// Adds a state and gives its number.
+    /// Adds a state and returns its number.
     long add(long fingerprint, long asleep, int[] state, int slotsInUse);
 
-    /// Remembers how the state that was just added was reached.
+    /// Records the predecessor of the most recently added state.
     ///
-    /// @param from the number of the state before
-    /// @param ordinal the place of the transition among those of the state before
+    /// @param from the predecessor's number
+    /// @param ordinal the index of the transition among those of the predecessor
     void reachedFrom(long from, int ordinal);
 }

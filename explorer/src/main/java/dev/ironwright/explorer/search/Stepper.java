@@ -15,10 +15,11 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The steps of a protocol one state at a time, for replay, simulation and looking around.
+/// Computes the successors of individual states, for replay, simulation and interactive
+/// exploration.
 ///
-/// Reads the same local tables as the exhaustive search, as values. For one thread at a time; a step
-/// of the model that does not return does not return here either.
+/// Uses the same transition tables as exhaustive search, but accepts and returns model values.
+/// Not thread-safe, and model code runs without a timeout.
 public final class Stepper {
 
     private final Tables tables;

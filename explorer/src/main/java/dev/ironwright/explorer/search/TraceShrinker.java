@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Shrinks a trace to a shorter one with the same ending.
+/// Shortens a trace while preserving the violation, goal or deadlock at its end.
 ///
-/// First by the shortest way among the states that it went through; then by delta debugging: it
-/// leaves out runs of steps, half of them first and single ones last, and takes those of the others
-/// that are still possible. Every attempt is an execution from the initial state of which every
-/// claim is asked anew, so what comes out is known to end as it should.
+/// Alternates between finding the shortest path through the trace's own states and delta
+/// debugging, which removes progressively smaller ranges of steps. After each removal, the
+/// steps that are still enabled are replayed from the initial state and all claims are checked
+/// again.
 final class TraceShrinker {
 
-    /// The steps that may be tried in all.
+    /// The maximum total number of replayed steps.
     private static final long MOST = 2_000_000;
 
     private final Tables tables;
@@ -42,7 +42,8 @@ final class TraceShrinker {
         next = new Arrival(tables.width());
     }
 
-    /// A step, whatever is sent in it.
+    /// A step to replay, matched by host, action and received packet, regardless of the packets
+    /// it sends.
     private record Wanted(Object host, Object action, Object received, int event) {
 
         static Wanted of(Event event) {
@@ -59,7 +60,7 @@ final class TraceShrinker {
         }
     }
 
-    /// The shortest execution that was found; the same one when there is none.
+    /// Returns the shortest path found, which may equal the original.
     Path shrink(Path path) {
         var best = shortcut(path);
         int before;
@@ -102,7 +103,7 @@ final class TraceShrinker {
                 .filter(shorter -> shorter.events().size() < path.events().size());
     }
 
-    /// Takes those of the steps that are possible, until it ends as it should.
+    /// Replays the steps that are enabled until the required outcome is reached.
     private Optional<Path> follow(int[] initial, List<Wanted> wanted) {
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states().add(initial);
@@ -167,10 +168,10 @@ final class TraceShrinker {
         return true;
     }
 
-    /// How a state was reached among those of an execution.
+    /// A predecessor link in the shortest-path search over the states of a trace.
     private record Reached(int from, Event by) {}
 
-    /// The shortest way among the states of an execution, and then its last step.
+    /// Returns the shortest path through the given path's states that ends with the same step.
     private Path shortcut(Path path) {
         int last = path.events().size() - 1;
         if (last < 1) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// How often walks took each local step, and which states of hosts they have seen.
+/// Counts the transitions taken and the distinct host states visited during random simulation.
 final class WalkCoverage {
 
     private final Tables tables;
@@ -48,7 +48,7 @@ final class WalkCoverage {
         }
     }
 
-    /// @param goals those that were met
+    /// @param goals the names of the reached goals
     WalkReport.Reach reach(List<String> goals) {
         var byName = new LinkedHashMap<String, Long>();
         var types = tables.instance().model().actions();

@@ -17,22 +17,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Expands states: reads their rows, and keeps the successors that are new.
+/// The inner loop of the search: generates the successors of states, and checks and stores
+/// those that are new.
 ///
-/// Successors are first collected as fingerprints only; when there are enough, each one's place in
-/// the set is touched, so that the memory's latencies overlap, and then asked for. Only a successor
-/// that is new is built. Nothing is allocated for a successor that is not.
+/// Successors are first computed as fingerprints only, and looked up in the visited set in
+/// batches, so that cache misses overlap. Only new successors are built. A duplicate causes no
+/// allocation.
 class Worker {
 
     private static final int BATCH = 512;
 
-    /// How many states are expanded together, unless their vectors are so long that they would take
-    /// much memory.
+    /// The number of states per batch, reduced for long state vectors to bound memory.
     private static final int PARENTS = 256;
 
     private static final int PARENT_IDS = 1 << 22;
 
-    /// Fewer states than this are not worth an index of their own.
+    /// The minimum chunk size that justifies building a [RowIndex].
     private static final int FEW = 64;
 
     private static final PackedLayout UNPACKED = new PackedLayout(new int[0]);
@@ -50,11 +50,11 @@ class Worker {
     final Arrival next;
     final Candidates candidates = new Candidates(2 * BATCH);
 
-    /// Where new states of the level go; set before the first is expanded.
+    /// Receives new states. Must be set before the first expansion.
     @SuppressWarnings("NullAway.Init")
     StateSink out;
 
-    /// True when claims were asked of every state that is expanded, just as it is.
+    /// True if this monitor has already checked every state that is expanded.
     private boolean expandsWhatIsJudged = true;
 
     private final RowCounts tally;
@@ -85,9 +85,9 @@ class Worker {
         tally = new RowCounts(tables);
     }
 
-    /// Expands chunks of a level until none is left or somebody stops the search.
+    /// Expands chunks until the level is exhausted or the search is stopped.
     ///
-    /// @param level gives the chunks, and null when none is left
+    /// @param level supplies the chunks, then null
     /// @return a layout for the next level
     PackedLayout expand(
             Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier goOn) {
@@ -103,7 +103,7 @@ class Worker {
 
     /// Expands one state.
     ///
-    /// @param state its vector, perhaps without slots at the end that hold 0
+    /// @param state its vector; trailing zero slots may be omitted
     void expand(int[] state, long fingerprint, long number, StateSink into) {
         out = into;
         var found = plainIndex();
@@ -122,7 +122,7 @@ class Worker {
         expanded.addAndGet(1);
     }
 
-    /// Expands some states.
+    /// Expands all states of a chunk.
     final void expand(Chunk chunk) {
         var known = index;
         boolean packed =
@@ -161,7 +161,7 @@ class Worker {
         return known;
     }
 
-    /// One that finds rows of states that are not packed.
+    /// Returns the index for unpacked states.
     private RowIndex plainIndex() {
         var known = plain;
         if (known == null || !known.suits(UNPACKED, tables)) {
@@ -194,15 +194,15 @@ class Worker {
         }
     }
 
-    /// What a state is known by now, which may have been saved with another word.
+    /// Returns the state's current key, which may differ from its checkpointed key.
     long known(int parent, long saved) {
         return saved;
     }
 
-    /// Told of a state before its rows are collected.
+    /// Called before the successors of a state are generated.
     void begin(int[] state) {}
 
-    /// Collects what the moves of some rows lead to.
+    /// Adds the successors of a bundle's moves to the candidates.
     private void collect(int parent, Bundle rows, int ordinal, long fingerprint, long asleep) {
         int moves = rows.moves();
         candidates.reserve(moves);
@@ -217,8 +217,8 @@ class Worker {
         }
     }
 
-    /// The fingerprint of the state that a move leads to; that of the parent when it is the same
-    /// state, or need not be looked at.
+    /// Returns the successor's fingerprint, or the parent's if the move changes nothing or is
+    /// pruned.
     long successor(int parent, Bundle rows, int move, long fingerprint) {
         long found = fingerprint + rows.change(move);
         return rows.isOpen(move)
@@ -246,8 +246,8 @@ class Worker {
         }
     }
 
-    /// As [#watchSteps], where what changes nothing need not be asked about, nor what is known to be right
-    /// in this context.
+    /// Like [#watchSteps], but skips stuttering steps and those cached as valid in this
+    /// context.
     private void watchChanges(int parent, int context, Row row, int ordinal) {
         for (int i = 0; i < row.moving(); i++) {
             int t = row.moving(i);
@@ -261,7 +261,7 @@ class Worker {
         }
     }
 
-    /// False when the step to [#next] breaks a claim, or could not be asked about.
+    /// Returns false if the step to [#next] violates a claim or its evaluation fails.
     private boolean watchStep(int parent, int ordinal, boolean fromRest) {
         try {
             int claim = fromRest ? monitor.changeViolation(next) : monitor.stepViolation(next);
@@ -317,8 +317,8 @@ class Worker {
         watch(keep(candidate));
     }
 
-    /// A state that a constraint leaves out is neither kept nor counted among the others, but claims are
-    /// asked of it.
+    /// Checks claims in a state that a constraint prunes. It is neither stored nor counted as
+    /// distinct.
     private void lookBeyond(int candidate) {
         leaveOut(candidate);
         int claim = monitor.violation(next);
@@ -328,19 +328,19 @@ class Worker {
         }
     }
 
-    /// Counts a state that a constraint leaves out.
+    /// Counts a state that a constraint prunes.
     void leaveOut(int candidate) {
         if (out.isFirst(candidates.batch().fingerprint(candidate))) {
             tally.leaveOut(next, monitor);
         }
     }
 
-    /// Keeps the new state, and gives its number.
+    /// Stores the new state and returns its number.
     long keep(int candidate) {
         return add(candidate, asleep(candidates.row(candidate)), next.state());
     }
 
-    /// Adds the new state, or the one that is kept for it, to those of the level.
+    /// Adds the new state, or its representative, to the next level.
     final long add(int candidate, long asleep, int[] state) {
         long fingerprint = candidates.batch().fingerprint(candidate);
         long number = out.add(fingerprint, asleep, state, tables.slots());
@@ -348,7 +348,7 @@ class Worker {
         return number;
     }
 
-    /// The hosts whose steps need not be taken from the new state, to which a step of this row led.
+    /// Returns the sleep set of the new state, which a transition of this row produced.
     final long asleep(Row row) {
         return commutes ? commuting.asleep(row, next) : 0;
     }
@@ -361,17 +361,18 @@ class Worker {
         findings.goals(goals(), number);
     }
 
-    /// The goals that the new state meets; those that were met before may be left out.
+    /// Returns the goals that the new state satisfies. Goals reached earlier may be omitted.
     long goals() {
         return monitor.goals(next);
     }
 
-    /// Says that states are expanded of which no claim was asked: saved ones, or images of others.
+    /// Declares that this monitor may not have checked the expanded states, as with restored or
+    /// permuted states.
     final void expandOthers() {
         expandsWhatIsJudged = false;
     }
 
-    /// Starts from what was counted before.
+    /// Restores the counters from a checkpoint.
     void restore(Counts counts) {
         generated.set(counts.generated());
         distinct.set(counts.distinct());

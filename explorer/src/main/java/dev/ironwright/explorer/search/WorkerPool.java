@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The threads of a search, and the watch over steps that do not return.
+/// The thread pool of a search, with a watchdog for model code that hangs.
 ///
-/// Java cannot end a thread that runs in circles: a hanging step's thread is left behind, as a
-/// daemon that does not keep the process alive.
+/// Java cannot stop a thread in an infinite loop, so such a thread is abandoned. It is a daemon
+/// and does not keep the JVM alive.
 public final class WorkerPool implements AutoCloseable {
 
     private static final long TICK_MILLIS = 100;
@@ -28,11 +28,11 @@ public final class WorkerPool implements AutoCloseable {
     private final ExecutorService threads;
     private final Runnable atRest;
 
-    /// Tasks that have not ended, and the team itself until it is closed.
+    /// The number of unfinished tasks, plus one until the pool is closed.
     private final AtomicInteger busy = new AtomicInteger(1);
 
-    /// @param atRest run once when the team is closed and no task runs any more, which a step that
-    ///     hangs may put off for ever
+    /// @param atRest runs once the pool is closed and all tasks have finished; never runs if a
+    ///   step hangs
     public WorkerPool(Tables tables, Plan plan, Runnable atRest) {
         this.tables = tables;
         this.plan = plan;
@@ -58,9 +58,9 @@ public final class WorkerPool implements AutoCloseable {
         return done;
     }
 
-    /// Runs all tasks and gives their results in the tasks' order.
+    /// Runs all tasks and returns their results in order.
     ///
-    /// @throws MistakeException when a step has not returned within the plan's time
+    /// @throws MistakeException if a step exceeds the plan's step timeout
     public <T> List<T> all(List<Callable<T>> tasks) {
         var started = tasks.stream().map(this::start).toList();
         var ended = CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new));
@@ -84,9 +84,9 @@ public final class WorkerPool implements AutoCloseable {
         var _ = call(Executors.callable(task), tick);
     }
 
-    /// Waits for a task; calls `tick` every tenth of a second meanwhile.
+    /// Waits for a task, calling `tick` every 100 ms.
     ///
-    /// @throws MistakeException when a step has not returned within the plan's time
+    /// @throws MistakeException if a step exceeds the plan's step timeout
     <T> T await(CompletableFuture<T> task, Runnable tick) {
         while (true) {
             try {

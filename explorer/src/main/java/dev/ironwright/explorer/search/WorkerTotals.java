@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The sums of what the workers of a search counted, in the tables that they share.
+/// Sums the coverage and pruning counters of the worker threads in one process.
 record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implements SearchTotals {
 
     @Override
@@ -26,8 +26,8 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
         return workers.stream().mapToLong(worker -> worker.tally().stopped()).sum();
     }
 
-    /// What was left out before a search was brought back is partly met again, so the larger number is
-    /// the least that it can be.
+    /// A resumed search may prune the same states again, so the larger count is reported as a
+    /// lower bound.
     @Override
     public Edge.LeftOut leftOut(int constraint) {
         long now = workers.stream().mapToLong(w -> w.tally().leftOut(constraint)).sum();
@@ -70,7 +70,7 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
         var claims = tables.instance().model().claims();
         var tuples = asked();
         var premises = monitor.premises();
-        // Of those before it was brought back nobody knows.
+        // Checkpoints do not store premise counts.
         boolean whole = workers.getFirst().tally().asked().isEmpty();
         var coverage = new ArrayList<Coverage.ClaimCoverage>();
         for (int claim = 0; claim < claims.size(); claim++) {
@@ -89,8 +89,8 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
                 && Arrays.stream(tables.channels()).anyMatch(it -> it.hadCopies(message));
     }
 
-    /// How many tuples each claim was asked about. Those that were asked before a search was brought
-    /// back are partly asked again, so this is then the least that it can be.
+    /// Returns the number of tuples evaluated for each claim. After a resume this is a lower
+    /// bound, because some tuples are evaluated again.
     ImmutableLongArray asked() {
         var now = monitor.tuples();
         var before = workers.getFirst().tally().asked().orElse(ImmutableLongArray.of());

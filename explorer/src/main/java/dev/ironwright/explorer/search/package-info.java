@@ -1,5 +1,6 @@
-/// The search: levels of states, expanded by workers, watched by a [Monitor]. Start at [Explorer];
-/// for one state at a time there is [Stepper].
+/// The core of the search: a [Worker] expands states, and a [Monitor] checks claims on them.
+/// [Stepper] computes the successors of a single state. The search algorithms built on these
+/// classes are in `dev.ironwright.explorer.internal.algorithm`.
 @NullMarked
 package dev.ironwright.explorer.search;
 

@@ -6,7 +6,8 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// The `Local` of an action that belongs to no host.
+/// The placeholder `Local` context passed to actions in a model that has only shared variables
+/// and no hosts.
 public record NoHost(Instance instance) implements Local {
 
     @Override
@@ -21,7 +22,7 @@ public record NoHost(Instance instance) implements Local {
 
     @Override
     public List<HostId> hosts(Class<?> role) {
-        throw new IllegalArgumentException("no such role: wanted=" + role.getSimpleName());
+        throw new IllegalArgumentException("the model has no hosts, so it has no role " + role.getSimpleName());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.steps;
 
+import static java.util.stream.Collectors.joining;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Outcome.Move;
@@ -9,7 +10,7 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.List;
 
-/// Mistakes of modellers in the outcomes of steps.
+/// Creates the model errors for invalid action outcomes, such as sending to a nonexistent host.
 public final class StepMistakes {
 
     private StepMistakes() {}
@@ -21,8 +22,8 @@ public final class StepMistakes {
         if (!move.sent().isEmpty() || move.shared().isPresent()) {
             throw Mistake.malformed(
                     action.action().getClass(),
-                    "an action of no host neither sends nor writes: action=" + action.type().name(),
-                    "Give the next shared variables to `to`; let a host's action send.");
+                    "`send` and `write` require a host, but are used by the shared action " + action.type().name(),
+                    "Pass the new shared variables to `to`, and send packets from a" + " host's action.");
         }
     }
 
@@ -31,10 +32,26 @@ public final class StepMistakes {
         return new Mistake(
                         Mistake.Kind.NO_SUCH_HOST,
                         Mistake.Site.of(action.action().getClass(), "step"),
-                        "a packet is sent to a host that does not exist: to=%s available=%s"
+                        "a packet is sent to %s, which does not exist; the hosts are %s"
                                 .formatted(send.to(), hosts),
-                        "A host id that was computed: take ids from `at`, from packets, or from"
-                                + " parameters.")
+                        "Take host ids from `at`, from packets or from action" + " parameters instead of computing them.")
                 .asException();
+    }
+
+    /// Returns an exception's message after a colon, or an empty string if it has none.
+    public static String detail(Throwable thrown) {
+        return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
+    }
+
+    /// Formats an outcome like the model code that creates it.
+    public static String describe(Outcome<?> outcome) {
+        return switch (outcome) {
+            case Outcome.Skip<?>(var reason) -> "skip(\"%s\")".formatted(reason);
+            case Outcome.Stay<?> _ -> "stay()";
+            case Outcome.OneOf<?>(var moves) -> moves.stream().map(StepMistakes::describe).collect(joining(", ", "oneOf(", ")"));
+            case Move<?> move -> "to(%s)".formatted(move.next())
+                + move.sent().stream().map(it -> ".send(%s, %s)".formatted(it.to(), it.message())).collect(joining())
+                + move.shared().map(it -> ".write(%s)".formatted(it)).orElse("");
+        };
     }
 }

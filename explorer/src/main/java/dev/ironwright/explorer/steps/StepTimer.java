@@ -6,10 +6,10 @@ import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// Measures how long code of the model has been running, to find steps that hang.
+/// Measures how long model code has been running, to detect steps that hang.
 ///
-/// Time counts only between two looks that follow each other soon, and only while the thread can
-/// run: a process that was stopped, a machine that slept and a breakpoint are not the model's fault.
+/// Long gaps between polls and debugger suspensions are discounted, so that a stopped process,
+/// system sleep or a breakpoint does not cause a timeout.
 public final class StepTimer {
 
     /// Above this between two looks, something held the one who looks as well.

@@ -22,7 +22,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Runs the model's code, one step at a time, and turns what goes wrong into a [Mistake].
+/// Invokes model code, one call at a time, and converts exceptions and timeouts into model
+/// errors ([Mistake]).
 public final class Steps {
 
     private final Class<?> model;
@@ -31,7 +32,8 @@ public final class Steps {
     private final StepTimer timer = new StepTimer();
     private volatile @Nullable Running running;
 
-    /// Code of the model that is being run.
+    /// The call into model code that is in progress, recorded so that a timeout can report its
+    /// location.
     private record Running(Thread thread, Supplier<Mistake.Site> site, String what) {}
 
     public Steps(Instance instance) {
@@ -46,7 +48,7 @@ public final class Steps {
     public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
         Supplier<Mistake.Site> site = () -> site(action, state, at);
         return run(
-                new Running(Thread.currentThread(), site, "a step does not return"),
+                new Running(Thread.currentThread(), site, "a step did not return"),
                 () ->
                         Objects.requireNonNull(
                                 StepRunner.answer(action, state, read, at),
@@ -74,7 +76,7 @@ public final class Steps {
                 new Running(
                         Thread.currentThread(),
                         () -> site(action, state, at),
-                        "a claim about steps does not return"),
+                        "a step constraint did not return"),
                 () -> runner.taken(action, state, read, at, answer),
                 thrown -> threw(action, site(action, state, at), thrown));
     }
@@ -88,7 +90,7 @@ public final class Steps {
                 new Running(
                         Thread.currentThread(),
                         () -> Mistake.Site.of(type, method),
-                        "code of the model does not return: " + type.getSimpleName()),
+                        "code in %s did not return".formatted(type.getSimpleName())),
                 code,
                 mistaken);
     }
@@ -106,7 +108,7 @@ public final class Steps {
                 step,
                 () ->
                         Objects.requireNonNull(
-                                ghost.after(asSeen(step)), "there are none after the step"));
+                                ghost.after(asSeen(step)), "`after` returned null"));
     }
 
     private static Ghost.HostStep asSeen(Step.Taken step) {
@@ -122,15 +124,14 @@ public final class Steps {
                         new Mistake(
                                 Mistake.Kind.CLAIM_THREW,
                                 Mistake.Site.of(ghost.getClass(), method),
-                                "the ghost variables threw %s: step=%s message=%s"
+                                "the ghost variables threw %s on the step %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
                                                 labels.of(step.action()),
-                                                thrown.getMessage()),
+                                                StepMistakes.detail(thrown)),
                                 UsualCause.of(
                                         thrown,
-                                        "A step that the ghost variables do not expect: return"
-                                                + " `this` for it.")));
+                                        "Return `this` for steps that the ghost" + " variables do not track.")));
     }
 
     private Mistake threw(Action<?> action, Mistake.Site at, Throwable thrown) {
@@ -145,18 +146,18 @@ public final class Steps {
         }
         var usual =
                 thrown instanceof StackOverflowError
-                        ? "A method calls itself without end."
+                        ? "Check for infinite recursion."
                         : UsualCause.of(
                                 thrown,
-                                "A case that the guards do not cover: answer it with skip(\"…\").");
+                                "A guard may be missing. Return skip(\"…\") in states" + " where the action does not apply.");
         return new Mistake(
                 Mistake.Kind.STEP_THREW,
                 new Mistake.Site(type, at.member(), line, at.action(), at.state()),
-                "a step threw %s: action=%s message=%s"
+                "a step threw %s in the action %s%s"
                         .formatted(
                                 thrown.getClass().getSimpleName(),
                                 labels.of(action),
-                                thrown.getMessage()),
+                                StepMistakes.detail(thrown)),
                 usual);
     }
 
@@ -184,12 +185,12 @@ public final class Steps {
                         frame.getLineNumber(),
                         Optional.empty(),
                         Optional.empty()),
-                "code of a state or message threw %s: method=%s message=%s"
+                "a state or message threw %s in its method %s%s"
                         .formatted(
                                 thrown.getClass().getSimpleName(),
                                 frame.getMethodName(),
-                                thrown.getMessage()),
-                UsualCause.of(thrown, "A state or message that its own methods do not expect."));
+                                StepMistakes.detail(thrown)),
+                UsualCause.of(thrown, "Make the method handle every value that the model can reach."));
     }
 
     private Mistake.Site site(Action<?> action, Object state, Local at) {
@@ -217,7 +218,7 @@ public final class Steps {
                 new Mistake(
                         Mistake.Kind.STEP_HANGS,
                         now.site.get(),
-                        "%s: seconds=%d".formatted(now.what, nanos / 1_000_000_000),
-                        "A loop whose condition never becomes false, or a wait for something."));
+                        "%s within %d s".formatted(now.what, nanos / 1_000_000_000),
+                        "Check for an infinite loop or a blocking call."));
     }
 }

@@ -1,5 +1,5 @@
-/// Runs the model's code one step at a time, watches for steps that hang, and says which line is mistaken.
-/// Start at [Steps].
+/// Invokes model code, detects calls that hang, and reports failures with their source
+/// location. Start at [Steps].
 @NullMarked
 package dev.ironwright.explorer.steps;
 

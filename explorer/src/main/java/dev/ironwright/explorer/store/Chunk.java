@@ -4,13 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// Up to [#CAPACITY] states of one level, packed, numbered in a row.
-///
-/// Each behind its fingerprint, with the hosts whose steps need not be taken from it and how it was
-/// first reached.
+/// A block of up to [#CAPACITY] bit-packed, consecutively numbered states from one search
+/// level. Each state is stored with its fingerprint, sleep set and predecessor link.
 public final class Chunk {
 
-    /// The states of a full chunk.
+    /// The maximum number of states in a chunk.
     public static final int CAPACITY = 1 << 10;
 
     private static final int STATE = 1;
@@ -22,7 +20,7 @@ public final class Chunk {
     private long[] packed;
     private int size;
 
-    /// @param number the place of the chunk among all chunks of a search
+    /// @param number the chunk's index in the state log
     public Chunk(int number, PackedLayout layout) {
         this(number, layout, new long[CAPACITY], new long[16 * (STATE + layout.words())], 0);
     }
@@ -41,18 +39,18 @@ public final class Chunk {
         return new Chunk(number, layout, ways, packed, ways.length);
     }
 
-    /// The chunk of these bytes.
+    /// Deserializes a chunk.
     ///
-    /// @throws DamageException when they are not those of [#toBytes]
+    /// @throws DamageException if the bytes are not a valid result of [#toBytes]
     public static Chunk of(byte[] bytes) {
         var all = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.length < ChunkRecord.HEADER
                 || ChunkRecord.bodyBytes(all) != bytes.length - ChunkRecord.HEADER) {
-            throw new DamageException("these are no states: bytes=" + bytes.length);
+            throw new DamageException("a block of states has an invalid header or length");
         }
         var header = all.slice(0, ChunkRecord.HEADER).order(ByteOrder.LITTLE_ENDIAN);
         var body = all.slice(ChunkRecord.HEADER, bytes.length - ChunkRecord.HEADER);
-        return ChunkRecord.checked(header, body, "bytes=" + bytes.length).chunk();
+        return ChunkRecord.checked(header, body, "a block of states").chunk();
     }
 
     /// The chunk as bytes, with a checksum.
@@ -77,7 +75,7 @@ public final class Chunk {
         return true;
     }
 
-    /// Remembers how the state that was added last was reached; see [Predecessor].
+    /// Sets the [Predecessor] link of the most recently added state.
     public void reached(long way) {
         ways[size - 1] = way;
     }
@@ -96,12 +94,12 @@ public final class Chunk {
         return packed[index * stride];
     }
 
-    /// The hosts whose steps need not be taken from a state, as a set of bits.
+    /// Returns a state's sleep set, as a bit set of hosts.
     public long asleep(int index) {
         return layout.asleep(packed, index * stride + STATE);
     }
 
-    /// How a state was first reached; see [Predecessor].
+    /// Returns a state's [Predecessor] link.
     public long way(int index) {
         return ways[index];
     }
@@ -123,7 +121,7 @@ public final class Chunk {
         return size;
     }
 
-    /// The bytes that it takes in memory, about.
+    /// Returns the approximate heap size in bytes.
     long bytes() {
         return 64 + Long.BYTES * ((long) ways.length + packed.length);
     }
@@ -133,7 +131,7 @@ public final class Chunk {
         return packed;
     }
 
-    /// How each state was reached; the array may be longer.
+    /// Returns the predecessor links. The array may have unused elements.
     long[] ways() {
         return ways;
     }

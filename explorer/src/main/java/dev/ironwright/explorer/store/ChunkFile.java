@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Chunks on disk: records one after the other, written by many threads, read at any place.
+/// An append-only file of state chunks that supports concurrent writes and random reads.
 final class ChunkFile implements AutoCloseable {
 
     private final Path path;
@@ -28,7 +28,7 @@ final class ChunkFile implements AutoCloseable {
         this.end = new AtomicLong(end);
     }
 
-    /// A file that is gone when the process is, however it ends.
+    /// Creates a file that is deleted when it is closed or the process exits.
     static ChunkFile temporary() {
         try {
             var path = Files.createTempFile(SpareFolder.find(), "ironwright-", ".states");
@@ -41,11 +41,11 @@ final class ChunkFile implements AutoCloseable {
                             StandardOpenOption.DELETE_ON_CLOSE),
                     0);
         } catch (IOException e) {
-            throw new DiskException("no file for states that memory has no room for", e);
+            throw new DiskException("cannot create a temporary file for states that do not fit in memory", e);
         }
     }
 
-    /// A file that stays; what lies beyond `end` is cut off.
+    /// Opens a persistent file and truncates it to `end` bytes.
     static ChunkFile lasting(Path path, long end) {
         try {
             var channel =
@@ -57,17 +57,17 @@ final class ChunkFile implements AutoCloseable {
             if (channel.size() < end) {
                 channel.close();
                 throw new DamageException(
-                        "the file of states is shorter than it was: file=%s bytes=%d wanted=%d"
+                        "the state file %s is truncated to %d of %d bytes"
                                 .formatted(path, Files.size(path), end));
             }
             channel.truncate(end);
             return new ChunkFile(path, channel, end);
         } catch (IOException e) {
-            throw new DiskException("the file of states cannot be opened: file=" + path, e);
+            throw new DiskException("cannot open the state file " + path, e);
         }
     }
 
-    /// Writes a record; gives its place.
+    /// Appends a record and returns its offset.
     long append(ByteBuffer bytes) {
         long place = end.getAndAdd(bytes.remaining());
         try {
@@ -77,22 +77,22 @@ final class ChunkFile implements AutoCloseable {
             }
             return place;
         } catch (IOException e) {
-            throw new DiskException("states cannot be written: file=" + path, e);
+            throw new DiskException("cannot write the state file " + path, e);
         }
     }
 
-    /// The record at a place.
+    /// Reads the record at the given offset.
     ChunkRecord read(long place) {
         var header = filled(place, ChunkRecord.HEADER);
         int bytes = ChunkRecord.bodyBytes(header);
         if (bytes < 0 || bytes > end.get() - place - ChunkRecord.HEADER) {
-            throw new DamageException("there is no record: " + where(place));
+            throw new DamageException("invalid record header in " + where(place));
         }
         return ChunkRecord.checked(header, filled(place + ChunkRecord.HEADER, bytes), where(place));
     }
 
     private String where(long place) {
-        return "file=%s byte=%d".formatted(path, place);
+        return "%s at byte %d".formatted(path, place);
     }
 
     private ByteBuffer filled(long place, int length) {
@@ -100,11 +100,11 @@ final class ChunkFile implements AutoCloseable {
         try {
             while (bytes.hasRemaining()) {
                 if (channel.read(bytes, place + bytes.position()) < 0) {
-                    throw new DamageException("the file of states ends early: " + where(place));
+                    throw new DamageException("unexpected end of " + where(place));
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("states cannot be read: " + where(place), e);
+            throw new UncheckedIOException("cannot read the state file " + where(place), e);
         }
         return bytes.flip();
     }
@@ -120,22 +120,22 @@ final class ChunkFile implements AutoCloseable {
         }
     }
 
-    /// Told of each record.
+    /// A callback that receives each record of the file and its offset.
     @FunctionalInterface
     interface Visitor {
         void visit(long place, ChunkRecord read);
     }
 
-    /// Verifies that all that was written survives the machine.
+    /// Syncs the file to disk.
     void force() {
         try {
             channel.force(false);
         } catch (IOException e) {
-            throw new DiskException("states cannot be written: file=" + path, e);
+            throw new DiskException("cannot sync the state file " + path, e);
         }
     }
 
-    /// True when the folder of the file is memory.
+    /// Returns true if the file is on a RAM-backed file system.
     boolean inMemory() {
         return inMemory;
     }

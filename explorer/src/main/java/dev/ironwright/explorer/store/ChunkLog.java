@@ -6,11 +6,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// All states that a search found, in chunks numbered in the order in which they were begun.
+/// The log of all states found by a breadth-first search. It serves as the work queue and as
+/// the source of counterexample traces.
 ///
-/// A chunk is sealed once, taken once to be expanded, and read again only for a trace. It stays in
-/// memory while there is room, and lies in a file otherwise. Once it was taken, memory keeps no more
-/// of it than how its states were reached, and soon not even that.
+/// States are stored in numbered chunks, which spill to disk when the memory budget is
+/// exhausted. After a chunk is taken for expansion, only its predecessor links are still
+/// needed, and these may spill too.
 public final class ChunkLog implements AutoCloseable {
 
     private static final long NOT_WRITTEN = -1;
@@ -31,17 +32,17 @@ public final class ChunkLog implements AutoCloseable {
         Arrays.fill(places, NOT_WRITTEN);
     }
 
-    /// A log that is forgotten with the search.
+    /// Creates a log that is discarded when closed.
     ///
-    /// @param room the bytes of memory that chunks may take; the others go to a temporary file
+    /// @param room the memory budget in bytes, beyond which chunks spill to a temporary file
     public static ChunkLog temporary(long room) {
         return new ChunkLog(null, room);
     }
 
-    /// A log of which every chunk is written.
+    /// Opens a log that writes every chunk to disk.
     ///
-    /// @param file what lies beyond `end` in it is cut off
-    /// @param count how many chunks there were when it ended there
+    /// @param end the length to which the file is truncated
+    /// @param count the number of chunks allocated at that length
     public static ChunkLog lasting(Path file, long end, int count, long room) {
         var log = new ChunkLog(ChunkFile.lasting(file, end), room);
         log.count = count;
@@ -49,16 +50,16 @@ public final class ChunkLog implements AutoCloseable {
         return log;
     }
 
-    /// Reads every chunk once, which also tells where each lies; for a log that was there before.
+    /// Reads all chunks of a reopened log, and rebuilds the offset index.
     ///
-    /// @param progress told how many bytes were read
+    /// @param progress receives the number of bytes read
     public void readAll(Consumer<Chunk> reader, Consumer<Long> progress) {
         lastingFile()
                 .forEach(
                         (place, read) -> {
                             if (read.number() < 0 || read.number() >= count || !read.whole()) {
                                 throw new DamageException(
-                                        "a chunk is not one of this search: number=%d chunks=%d"
+                                        ("the state file contains an invalid chunk" + " (number %d of %d)")
                                                 .formatted(read.number(), count));
                             }
                             places[read.number()] = place;
@@ -69,12 +70,12 @@ public final class ChunkLog implements AutoCloseable {
 
     private ChunkFile lastingFile() {
         if (file == null) {
-            throw new IllegalStateException("nothing was written yet");
+            throw new IllegalStateException("the state log has not been written to disk");
         }
         return file;
     }
 
-    /// Begins a chunk.
+    /// Allocates the next chunk.
     public synchronized Chunk begin(PackedLayout layout) {
         int number = count++;
         makeRoom();
@@ -92,9 +93,9 @@ public final class ChunkLog implements AutoCloseable {
         }
     }
 
-    /// Keeps a chunk that is full, or to which nothing more is added.
+    /// Stores a completed chunk.
     ///
-    /// @throws DiskException when it can be kept nowhere
+    /// @throws DiskException if it cannot be written
     public void seal(Chunk chunk) {
         if (chunk.size() == 0) {
             return;
@@ -126,7 +127,7 @@ public final class ChunkLog implements AutoCloseable {
         places[number] = place;
     }
 
-    /// Takes a chunk to expand it; null when nothing was ever added to it.
+    /// Takes a chunk for expansion. Returns null if it is empty.
     public @Nullable Chunk take(int number) {
         var chunk = release(number);
         if (chunk == null) {
@@ -152,7 +153,7 @@ public final class ChunkLog implements AutoCloseable {
         return places[number];
     }
 
-    /// Half of the room is for states that wait to be expanded.
+    /// Retains predecessor links, reserving half of the memory budget for unexpanded states.
     private void keepWays(int number, long[] ofChunk) {
         if (holdWays(number, ofChunk)) {
             return;
@@ -170,9 +171,9 @@ public final class ChunkLog implements AutoCloseable {
         return true;
     }
 
-    /// How the state with this number was reached; see [Predecessor].
+    /// Returns the [Predecessor] link of the state with this number.
     ///
-    /// @throws DamageException when it is not what was written
+    /// @throws DamageException if the file is corrupt
     public long way(long state) {
         int number = (int) (state / Chunk.CAPACITY);
         int index = (int) (state % Chunk.CAPACITY);
@@ -189,13 +190,13 @@ public final class ChunkLog implements AutoCloseable {
         var read = lastingFile().read(placeOf(number));
         if (read.number() != number) {
             throw new DamageException(
-                    "a chunk is not where it was written: number=%d found=%d"
+                    "expected chunk %d in the state file, but found chunk %d"
                             .formatted(number, read.number()));
         }
         return read.ways()[index];
     }
 
-    /// The number of chunks that were begun.
+    /// Returns the number of allocated chunks.
     public synchronized int chunks() {
         return count;
     }
@@ -205,7 +206,7 @@ public final class ChunkLog implements AutoCloseable {
         return held + 20L * places.length;
     }
 
-    /// The bytes of the file that take memory, where it had to lie in a folder that is none on a disk.
+    /// Returns the file's size if it is on a RAM-backed file system, otherwise 0.
     public synchronized long fileInMemoryBytes() {
         return file == null || !file.inMemory() ? 0 : file.bytes();
     }
@@ -215,7 +216,7 @@ public final class ChunkLog implements AutoCloseable {
         return file == null ? 0 : file.bytes();
     }
 
-    /// Verifies that all that was written survives the machine.
+    /// Syncs the log to disk.
     public void force() {
         lastingFile().force();
     }

@@ -5,13 +5,13 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// A chunk as it is written: a header with a checksum over everything, the layout, the states, and
-/// how each was reached; or the last alone.
+/// The on-disk form of a [Chunk] of states: a header with a checksum, the bit layout, the
+/// states and their predecessor links. A record may also contain only the links.
 ///
-/// @param number the place of the chunk among all chunks of a search
+/// @param number the chunk's index in the state log
 /// @param size the number of states
-/// @param places how many widths the layout has; 0 when there are no states
-/// @param body the bytes behind the header
+/// @param places the number of field widths in the layout; 0 if only links are stored
+/// @param body the bytes after the header
 record ChunkRecord(int number, int size, int places, ByteBuffer body) {
 
     /// The bytes before the body.
@@ -20,7 +20,7 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
     private static final int MAGIC = 0x31435749;
     private static final int CHECKED = 20;
 
-    /// The whole chunk.
+    /// Encodes a complete chunk.
     static ByteBuffer of(Chunk chunk) {
         var layout = chunk.layout();
         int places = layout.slotCount() + 1;
@@ -35,7 +35,7 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         return sealed(bytes);
     }
 
-    /// How the states of a chunk were reached, and no more.
+    /// Encodes only the predecessor links of a chunk.
     static ByteBuffer ofWays(int number, long[] ways) {
         var bytes = begin(number, ways.length, 0, 0);
         putAll(bytes, ways, ways.length);
@@ -53,7 +53,7 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
                 .putInt(0);
     }
 
-    /// The layout's widths take a byte each, filled up to whole words.
+    /// Each field width takes one byte, and the total is padded to a multiple of 8.
     private static int widths(int places) {
         return places + 7 & ~7;
     }
@@ -75,7 +75,7 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         return (int) crc.getValue();
     }
 
-    /// How many bytes follow a header, or -1 when it is none.
+    /// Returns the body length, or -1 if the header is invalid.
     static int bodyBytes(ByteBuffer header) {
         int size = header.getInt(8);
         int body = header.getInt(16);
@@ -83,12 +83,12 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         return header.getInt(0) == MAGIC && plausible ? body : -1;
     }
 
-    /// A record that was read, when its checksum is right.
+    /// Decodes a record and verifies its checksum.
     ///
-    /// @param where told in the message
+    /// @param where the location for the error message
     static ChunkRecord checked(ByteBuffer header, ByteBuffer body, String where) {
         if (header.getInt(CHECKED) != checksum(header, body)) {
-            throw new DamageException("a record's checksum is wrong: " + where);
+            throw new DamageException("checksum mismatch in " + where);
         }
         return new ChunkRecord(header.getInt(4), header.getInt(8), header.getInt(12), body);
     }
@@ -98,12 +98,11 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         return places > 0;
     }
 
-    /// How each state was reached.
     long[] ways() {
         return words(body.capacity() - 8 * size, size);
     }
 
-    /// The chunk; of a whole record only.
+    /// Decodes the chunk. The record must contain the states.
     Chunk chunk() {
         var widths = new int[places - 1];
         Arrays.setAll(widths, body::get);

@@ -1,15 +1,11 @@
 package dev.ironwright.explorer.store;
 
-/// A file of the search is corrupt.
+/// Thrown when stored states are truncated or corrupt.
 public final class DamageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public DamageException(String what) {
-        super(what);
-    }
-
-    public DamageException(String what, Throwable cause) {
-        super(what, cause);
+    public DamageException(String problem) {
+        super(problem + ". Restore the files from a backup, or start a new check in another folder.");
     }
 }

@@ -2,11 +2,11 @@ package dev.ironwright.explorer.store;
 
 import java.util.Arrays;
 
-/// The states found by one thread, by their fingerprints, each with the least depth that it was
-/// reached at and whether it was expanded there or further away.
+/// The visited set of a depth-limited search, which maps each fingerprint to its minimum depth
+/// and an expanded flag. Not thread-safe.
 ///
-/// For a search that goes no deeper than some depth: what it came to first by a long way is added
-/// again when a shorter one is found, or what follows it would be missed.
+/// A state counts as new again when a shorter path reaches it. Otherwise, successors within the
+/// depth limit could be missed.
 public final class DepthMap implements VisitedSet {
 
     private static final int SMALLEST = 1 << 12;
@@ -15,14 +15,14 @@ public final class DepthMap implements VisitedSet {
 
     private long[] fingerprints = new long[SMALLEST];
 
-    /// Twice the depth, and one more when it was expanded; 0 where the slot is empty. In the upper
-    /// half the depth before the last that it was added at.
+    /// Bit 0 is the expanded flag, bits 1-31 the depth, and the upper half the previous depth.
+    /// Zero marks an empty slot.
     private long[] marks = new long[SMALLEST];
 
     private int size;
     private int depth = 1;
 
-    /// Sets the depth of what is added from now on.
+    /// Sets the depth for subsequently added states.
     public void at(int next) {
         depth = next;
     }
@@ -52,17 +52,17 @@ public final class DepthMap implements VisitedSet {
         return (int) marks[slot] >>> 1;
     }
 
-    /// The depth at which a state was reached before it was added last; 0 when it was not.
+    /// Returns a state's depth before it was last added, or 0 if it was new.
     public int before(long fingerprint) {
         return (int) (marks[find(fingerprint)] >>> 32);
     }
 
-    /// The least depth at which a state that was added was reached.
+    /// Returns the minimum depth at which a state was reached.
     public int depth(long fingerprint) {
         return depthAt(find(fingerprint));
     }
 
-    /// Remembers that a state is expanded; false when it was before.
+    /// Marks a state as expanded. Returns false if it already was.
     public boolean expand(long fingerprint) {
         int slot = find(fingerprint);
         boolean first = (marks[slot] & EXPANDED) == 0;
@@ -84,7 +84,7 @@ public final class DepthMap implements VisitedSet {
 
     private void grow() {
         if (fingerprints.length > 1 << 29) {
-            throw new OutOfMemoryError("the depths of states are full: states=%,d".formatted(size));
+            throw new OutOfMemoryError("the visited set is full at %,d states".formatted(size));
         }
         var oldFingerprints = fingerprints;
         var oldMarks = marks;

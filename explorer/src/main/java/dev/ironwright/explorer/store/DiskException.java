@@ -1,13 +1,27 @@
 package dev.ironwright.explorer.store;
 
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.AccessDeniedException;
 import java.io.IOException;
 
-/// A file of the search cannot be written, because the disk is full, for one.
+/// Thrown when the search cannot write a file, for example because the disk is full.
 public final class DiskException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public DiskException(String what, IOException cause) {
-        super(what + ": " + cause.getMessage(), cause);
+    public DiskException(String problem, IOException cause) {
+        super(message(problem, cause), cause);
+    }
+
+    /// Describes a failed file operation, followed by the remedy.
+    public static String message(String problem, IOException cause) {
+        var reason = switch (cause) {
+            case AccessDeniedException _ -> ": permission denied";
+            case NoSuchFileException _ -> " does not exist";
+            case FileAlreadyExistsException _ -> " already exists";
+            default -> "";
+        };
+        return "%s: %s%s. Check the path, its permissions and the free disk space.".formatted(problem, cause.getMessage(), reason);
     }
 }

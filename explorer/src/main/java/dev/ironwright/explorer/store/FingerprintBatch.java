@@ -2,7 +2,8 @@ package dev.ironwright.explorer.store;
 
 import java.util.Arrays;
 
-/// Fingerprints that are looked for together, and which of them turned out to be new.
+/// A batch of fingerprints to insert into the visited set, with a flag for each that records
+/// whether it was new.
 public final class FingerprintBatch {
 
     private static final int NONE = -1;
@@ -11,12 +12,12 @@ public final class FingerprintBatch {
     private boolean[] fresh;
     private int size;
 
-    /// For each segment of a set the first that is to be put there, and for each one the next.
+    /// The heads and links of one list of pending insertions per segment.
     private final int[] firsts = new int[FingerprintSet.SEGMENTS];
 
     private int[] following;
 
-    @SuppressWarnings("UnusedVariable") // what is stored is not optimised away
+    @SuppressWarnings("UnusedVariable") // keeps the prefetch reads alive
     private long touched;
 
     public FingerprintBatch(int capacity) {
@@ -33,7 +34,7 @@ public final class FingerprintBatch {
         size = 0;
     }
 
-    /// Makes room for this many more, so that [#add] need not.
+    /// Ensures capacity for `more` entries, since [#add] does not grow the arrays.
     public void reserve(int more) {
         if (size + more > fingerprints.length) {
             int length = 2 * (size + more);
@@ -52,7 +53,7 @@ public final class FingerprintBatch {
         return fingerprints[i];
     }
 
-    /// True when [VisitedSet#addAll] put this one in.
+    /// Returns true if [VisitedSet#addAll] found this fingerprint to be new.
     public boolean isFresh(int i) {
         return fresh[i];
     }
@@ -61,28 +62,28 @@ public final class FingerprintBatch {
         fresh[i] = true;
     }
 
-    /// Keeps reads whose only use is that memory is near from being optimised away.
+    /// Consumes prefetch reads, so that the JIT compiler cannot eliminate them.
     void touched(long near) {
         touched ^= near;
     }
 
-    /// Forgets what was to be put where.
+    /// Clears the lists of pending insertions.
     void sort() {
         Arrays.fill(firsts, NONE);
     }
 
-    /// Says that this one is to be put into a segment, before all that were said so far.
+    /// Prepends an entry to a segment's list.
     void putFirst(int segment, int i) {
         following[i] = firsts[segment];
         firsts[segment] = i;
     }
 
-    /// The first one for a segment, or a negative number.
+    /// Returns the first entry in a segment's list, or -1.
     int first(int segment) {
         return firsts[segment];
     }
 
-    /// The next one for the same segment, or a negative number.
+    /// Returns the next entry in the same list, or -1.
     int after(int i) {
         return following[i];
     }

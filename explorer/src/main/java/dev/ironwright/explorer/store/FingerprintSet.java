@@ -11,38 +11,35 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
-/// The fingerprints of all states found, outside the heap, filled by many threads.
+/// The visited set: a concurrent, off-heap hash set of 64-bit state fingerprints. States with
+/// equal fingerprints count as one; see [dev.ironwright.explorer.Census#collisionProbability].
 ///
-/// Open addressing in segments, chosen by the upper bits of a fingerprint that was spread. A segment
-/// grows where it is, while the others are used: addresses for all that it may ever need are reserved
-/// before, so nothing waits for a copy of the whole, and there may be as many entries as memory
-/// holds. Two states with equal fingerprints count as one; see
-/// [dev.ironwright.explorer.Census#collisionProbability].
+/// The set uses open addressing in segments selected by the high bits of the hash. Address
+/// space is reserved up front, so each segment grows in place without blocking the others.
+/// Entries are kept sorted (Amble and Knuth, *Ordered hash tables*, 1974), which makes misses
+/// as fast as hits and permits a load factor of 92%.
 ///
-/// The entries of a segment lie in their order, each where it belongs or as little behind as those
-/// before it allow (Amble and Knuth, *Ordered hash tables*, 1974). So looking for what is not there
-/// ends as soon as looking for what is, and 23 slots of 25 may be full.
-///
-/// Looking takes no lock. An entry only ever moves forward, into a slot that is written before its
-/// own is, so whoever goes forward meets it; only while a segment grows may it be missed. What is not
-/// found is looked for again under the lock of its segment, before it is added. The sample
-/// `open-addressing` is this algorithm.
+/// Lookups take no lock. An insertion shifts entries forward, writing each new slot before
+/// overwriting the old one, so a forward scan can miss an entry only during a resize. Every
+/// miss is rechecked under the segment's lock before inserting. The `open-addressing` sample
+/// models this algorithm.
 public final class FingerprintSet implements VisitedSet {
 
     private static final int SEGMENT_BITS = 6;
     static final int SEGMENTS = 1 << SEGMENT_BITS;
     private static final long SMALLEST = 1 << 9;
 
-    /// From this size on a segment takes huge pages.
+    /// The slot count at which a segment switches to huge pages.
     private static final long HUGE = ReservedMemory.HUGE_PAGE / JAVA_LONG.byteSize();
 
-    /// Up to this many slots, a GiB in all segments, speed counts; beyond, memory does.
+    /// Segments up to this size (1 GiB in total) are tuned for speed, larger ones for memory.
     private static final long SMALL = 1 << 21;
 
-    /// At most so many slots behind those in which entries belong, for those that come after them.
+    /// The maximum number of overflow slots at the end of a segment.
     private static final long MOST_BEHIND = 1 << 9;
 
-    /// The odd number nearest to 2^64 divided by the golden ratio: spreads whatever is regular.
+    /// The Fibonacci hashing multiplier: the odd number nearest to 2^64 divided by the golden
+    /// ratio.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     /// `SPREAD * GATHERED` is 1.
@@ -51,17 +48,17 @@ public final class FingerprintSet implements VisitedSet {
     private static final long EMPTY = 0;
     private static final VarHandle WORDS = JAVA_LONG.varHandle();
 
-    /// Addresses for 3 * 10^10 fingerprints, of which there are plenty.
+    /// The reserved address space, enough for 3 * 10^10 fingerprints.
     private static final long MOST_BYTES = 1L << 38;
 
-    /// All addresses: an access that needs no checks, of which there are several for each state.
-    @SuppressWarnings("restricted") // what lies behind is reserved below
+    /// Spans all addresses, which avoids bounds and lifetime checks on the hot path.
+    @SuppressWarnings("restricted") // only reserved addresses are accessed
     private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
-    /// How long a thread waits at a time for a segment that grows.
+    /// The interval between lock attempts while a segment is resized.
     private static final long PARKED_NANOS = 20_000;
 
-    /// Words between what different threads write, so that they do not share a line of cache.
+    /// Padding in words, to prevent false sharing.
     private static final int APART = 16;
 
     private final ReservedMemory reservation;
@@ -71,19 +68,19 @@ public final class FingerprintSet implements VisitedSet {
     private final AtomicLongArray sizes = new AtomicLongArray(SEGMENTS * APART);
     private final AtomicIntegerArray locks = new AtomicIntegerArray(SEGMENTS * 2 * APART);
 
-    /// A slot that is empty holds 0, so 0 itself is remembered here.
+    /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
     private final AtomicBoolean zero = new AtomicBoolean();
 
-    /// A set that takes what memory there is.
+    /// Creates a set limited only by available memory.
     public FingerprintSet() {
         this(MOST_BYTES);
     }
 
-    /// @param bytes the memory that it may take
+    /// @param bytes the maximum size
     FingerprintSet(long bytes) {
         reservation = new ReservedMemory(bytes);
         long pages = reservation.memory().byteSize() / SEGMENTS / ReservedMemory.HUGE_PAGE;
-        // An odd number: pages a power of two apart would fight for the same places of the TLB.
+        // Use an odd page count, because power-of-two strides cause TLB conflicts.
         stride = (pages - 1 | 1) * ReservedMemory.HUGE_PAGE;
         base = reservation.memory().address();
         for (int segment = 0; segment < SEGMENTS; segment++) {
@@ -91,9 +88,9 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    /// Adds a fingerprint; true when it was new, to exactly one of the threads that add it.
+    /// Adds a fingerprint. If it is new, exactly one of the threads that add it gets true.
     ///
-    /// @throws OutOfMemoryError when its segment cannot grow; it was not added then
+    /// @throws OutOfMemoryError if the segment cannot grow; the fingerprint is then not added
     @Override
     public boolean add(long fingerprint) {
         if (fingerprint == EMPTY) {
@@ -112,8 +109,8 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    /// Adds several: the places of all are read before any is looked at, so that memory latencies
-    /// overlap, and each lock is taken once for all that are new in its segment.
+    /// Adds a batch. Prefetches all slots so that cache misses overlap, and locks each segment
+    /// at most once.
     @Override
     public void addAll(FingerprintBatch batch) {
         touch(batch);
@@ -164,7 +161,7 @@ public final class FingerprintSet implements VisitedSet {
         return (int) (entry >>> Long.SIZE - SEGMENT_BITS);
     }
 
-    /// The slot where an entry belongs, of so many.
+    /// Returns an entry's home slot in a segment of `count` slots.
     private static long home(long entry, long count) {
         return Math.unsignedMultiplyHigh(entry << SEGMENT_BITS, count);
     }
@@ -177,8 +174,8 @@ public final class FingerprintSet implements VisitedSet {
         WORDS.setRelease(ALL, base + segment * stride + (slot << 3), entry);
     }
 
-    /// The slot of an entry, from this one on, or the complement of that where it is to be put. The
-    /// last slot of a segment is always empty, so there is an end.
+    /// Returns an entry's slot, or the complement of its insertion point. The scan terminates
+    /// because the last slot is always empty.
     private long find(int segment, long entry, long from) {
         long slot = from;
         while (true) {
@@ -210,8 +207,7 @@ public final class FingerprintSet implements VisitedSet {
         return true;
     }
 
-    /// Moves the entries from this slot on up to the next empty one, the last one first; false when
-    /// there is none.
+    /// Shifts entries forward to free a slot. Returns false if the segment has no room.
     private boolean makeWay(int segment, long slot, long count) {
         long empty = slot;
         while (get(segment, empty) != EMPTY) {
@@ -226,7 +222,7 @@ public final class FingerprintSet implements VisitedSet {
         return true;
     }
 
-    /// Held for some nanoseconds, but while the segment grows.
+    /// A spin lock, held only for nanoseconds except during a resize.
     private void lock(int segment) {
         int spins = 0;
         while (!locks.weakCompareAndSetAcquire(segment * 2 * APART, 0, 1)) {
@@ -246,19 +242,19 @@ public final class FingerprintSet implements VisitedSet {
         return count <= SMALL ? count / 5 * 4 : count / 25 * 23;
     }
 
-    /// The last slot of a segment in which entries belong to so many.
+    /// Returns the last slot of a segment with `count` home slots.
     private static long last(long count) {
         return count + Math.min(MOST_BEHIND, count / 8) - 1;
     }
 
-    /// Others see the new number of slots when all is in its place.
+    /// Resizes a segment, and publishes the new size after all entries have moved.
     private void grow(int segment, long count) {
         long room = (stride >> 3) - MOST_BEHIND;
         long more = count;
         do {
             if (more == room) {
                 throw new OutOfMemoryError(
-                        "the set of fingerprints is full: fingerprints=%,d bytes=%,d"
+                        "the visited set is full at %,d states (%,d bytes)"
                                 .formatted(size(), SEGMENTS * stride));
             }
             more = Math.min(room, more + (more < SMALL ? more / 2 : more / 16));
@@ -270,7 +266,7 @@ public final class FingerprintSet implements VisitedSet {
         slots.set(segment, more);
     }
 
-    /// True when every entry would find a slot where so many belong.
+    /// Returns true if all entries fit after resizing to `more` home slots.
     private boolean fits(int segment, long count, long more) {
         long free = 0;
         for (long slot = 0; slot < last(count); slot++) {
@@ -282,7 +278,7 @@ public final class FingerprintSet implements VisitedSet {
         return free <= last(more);
     }
 
-    /// Moves a segment into huge pages, which can be had only for what holds nothing.
+    /// Moves a segment to huge pages, which requires emptying it first.
     private void makeHuge(int segment, long count) {
         var all = new long[(int) last(count)];
         for (int slot = 0; slot < all.length; slot++) {
@@ -295,8 +291,8 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    /// Moves all entries behind one another to the end, the last one first, and from there to where
-    /// they belong, the first one first. None comes to lie behind where it was at the end.
+    /// Rehashes in place: compacts all entries at the end, then moves each to its new slot in
+    /// ascending order. No entry moves past its compacted position.
     private void spreadOut(int segment, long count, long more) {
         long end = last(more);
         long first = end;
@@ -327,7 +323,8 @@ public final class FingerprintSet implements VisitedSet {
         return IntStream.range(0, SEGMENTS).mapToLong(i -> last(slots.get(i)) + 1).sum() << 3;
     }
 
-    /// Calls back for each fingerprint, in no order, while nobody adds any.
+    /// Visits every fingerprint in unspecified order. Must not run concurrently with
+    /// insertions.
     public void forEach(LongConsumer action) {
         if (zero.get()) {
             action.accept(EMPTY);
@@ -342,7 +339,7 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    /// Gives the memory back. Nobody may use the set afterwards.
+    /// Releases the memory. The set must not be used afterwards.
     @Override
     public void close() {
         reservation.close();

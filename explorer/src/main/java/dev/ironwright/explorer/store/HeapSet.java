@@ -2,11 +2,11 @@ package dev.ironwright.explorer.store;
 
 import java.util.function.LongConsumer;
 
-/// Fingerprints on the heap, for sets that come and go. One thread adds; others may look meanwhile, and
-/// may then miss what is being added.
+/// An on-heap hash set for short-lived sets of fingerprints. One thread may add while others
+/// read, but readers may miss concurrent additions.
 ///
-/// Open addressing with linear probing, at most two thirds full. A [FingerprintSet] takes half the
-/// memory and many threads, and more time to begin and end than a small level has.
+/// Uses linear probing with a maximum load factor of 2/3. It needs twice the memory of a
+/// [FingerprintSet], but is much cheaper to create and release.
 public final class HeapSet implements VisitedSet {
 
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
@@ -15,7 +15,7 @@ public final class HeapSet implements VisitedSet {
     private volatile long[] slots = new long[1 << 6];
     private int size;
 
-    /// A slot that is empty holds 0, so 0 itself is remembered here.
+    /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
     private volatile boolean zero;
 
     @Override
@@ -42,7 +42,7 @@ public final class HeapSet implements VisitedSet {
         return fingerprint == EMPTY ? zero : all[find(all, fingerprint)] == fingerprint;
     }
 
-    /// The slot of a fingerprint, or the one where it is to be put.
+    /// Returns a fingerprint's slot or insertion point.
     private static int find(long[] all, long fingerprint) {
         int slot = home(all, fingerprint);
         while (all[slot] != EMPTY && all[slot] != fingerprint) {
@@ -68,7 +68,8 @@ public final class HeapSet implements VisitedSet {
         slots = more;
     }
 
-    /// Calls back for each fingerprint, in no order, while nobody adds any.
+    /// Visits every fingerprint in unspecified order. Must not run concurrently with
+    /// insertions.
     public void forEach(LongConsumer action) {
         if (zero) {
             action.accept(EMPTY);
@@ -82,6 +83,6 @@ public final class HeapSet implements VisitedSet {
 
     @Override
     public void close() {
-        // Nothing beside the heap.
+        // No off-heap memory to release.
     }
 }

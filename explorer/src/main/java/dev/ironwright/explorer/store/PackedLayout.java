@@ -2,10 +2,10 @@ package dev.ironwright.explorer.store;
 
 import java.util.Arrays;
 
-/// How a state's ids are packed into words: as many bits for each slot as its ids need so far.
+/// The bit layout for packing a state vector and its sleep set into 64-bit words.
 ///
-/// Behind them lies, in as few bits, which hosts sleep in the state. What is 0 everywhere takes no
-/// bits. Nothing crosses a word's border.
+/// Each field is as wide as the ids seen so far require. A field that is always 0 takes no
+/// bits, and no field crosses a word boundary.
 public final class PackedLayout {
 
     private final int[] word;
@@ -15,7 +15,7 @@ public final class PackedLayout {
     private final int slotCount;
     private final int words;
 
-    /// A layout for states in which no host sleeps.
+    /// Creates a layout for states with empty sleep sets.
     ///
     /// @param bits the width of each slot; slots beyond the array hold 0
     public PackedLayout(int[] bits) {
@@ -47,17 +47,17 @@ public final class PackedLayout {
         words = at + 1;
     }
 
-    /// The words that a state takes.
+    /// Returns the number of words per state.
     public int words() {
         return words;
     }
 
-    /// The number of slots that may hold another id than 0.
+    /// Returns the number of slots that may be non-zero.
     int slotCount() {
         return slotCount;
     }
 
-    /// The width of each slot, and behind them that of the set of hosts that sleep.
+    /// Returns the width of a slot, or of the sleep set, which follows the last slot.
     int width(int place) {
         return bits[place];
     }
@@ -67,17 +67,17 @@ public final class PackedLayout {
         return slot < slotCount ? bits[slot] : 0;
     }
 
-    /// The word in which a slot lies.
+    /// Returns the index of the word that contains a slot.
     public int word(int slot) {
         return word[slot];
     }
 
-    /// The bits of its word that a slot takes.
+    /// Returns the mask of a slot within its word.
     public long mask(int slot) {
         return mask[slot] << shift[slot];
     }
 
-    /// True when both pack every state alike.
+    /// Returns true if both layouts have the same field widths.
     public boolean alike(PackedLayout other) {
         return this == other || Arrays.equals(bits, other.bits);
     }
@@ -103,7 +103,7 @@ public final class PackedLayout {
         return Long.SIZE - Long.numberOfLeadingZeros(asleep);
     }
 
-    /// A layout in which everything fits that fits one of the two.
+    /// Returns the narrowest layout that is at least as wide as both.
     public PackedLayout or(PackedLayout other) {
         var wider = new int[Math.max(slotCount, other.slotCount)];
         for (int slot = 0; slot < wider.length; slot++) {
@@ -116,7 +116,7 @@ public final class PackedLayout {
         return slot < slotCount ? bits[slot] : 0;
     }
 
-    /// Packs a state; false when it does not fit, after which `into` holds nothing of use.
+    /// Packs a state. Returns false if it does not fit, leaving `into` undefined.
     boolean pack(int[] state, int slotsInUse, long asleep, long[] into, int at) {
         int overflow = 0;
         for (int slot = slotCount; slot < slotsInUse; slot++) {

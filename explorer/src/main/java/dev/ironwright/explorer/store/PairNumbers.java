@@ -6,10 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Numbers pairs of numbers: equal pairs get equal numbers below 0.
+/// Interns pairs of ints as unique negative numbers, for the nodes of a [StateTree].
 ///
-/// Many threads ask at once. What is there is found without a lock; what is not is looked for again
-/// and added under the lock of its part of the table.
+/// Thread-safe. Lookups take no lock, and insertions lock one stripe of the table.
 final class PairNumbers {
 
     private static final int PARTS = 1 << 6;
@@ -20,12 +19,12 @@ final class PairNumbers {
     private final Part[] parts =
             IntStream.range(0, PARTS).mapToObj(_ -> new Part()).toArray(Part[]::new);
 
-    /// @param next the next number, which tables may share so that each number is in one of them
+    /// @param next the number generator, which tables can share to keep their numbers disjoint
     PairNumbers(AtomicInteger next) {
         this.next = next;
     }
 
-    /// Pairs and their numbers, in the same places.
+    /// An open-addressing hash table, stored as parallel arrays of pairs and their numbers.
     private static final class Slots {
         final long[] keys;
         final int[] numbers;
@@ -81,7 +80,7 @@ final class PairNumbers {
             }
             int number = next.getAndDecrement();
             if (number >= 0) {
-                throw new OutOfMemoryError("there are too many parts of states for 32 bits");
+                throw new OutOfMemoryError("the exact state store has run out of 32-bit node ids");
             }
             slots.put(key, mixed, number);
             size++;
@@ -104,14 +103,14 @@ final class PairNumbers {
         }
     }
 
-    /// The number of a pair, of which the second is not 0.
+    /// Returns the number of a pair. `second` must not be 0.
     int number(int first, int second) {
         long key = (long) first << Integer.SIZE | second & 0xFFFFFFFFL;
         long mixed = mix(key);
         return parts[(int) (mixed >>> Long.SIZE - 6)].number(key, mixed);
     }
 
-    /// Spreads every bit over all others; different for different keys.
+    /// A bijective 64-bit mixing function.
     static long mix(long key) {
         long mixed = (key ^ key >>> 32) * 0x9E3779B97F4A7C15L;
         mixed = (mixed ^ mixed >>> 29) * 0xBF58476D1CE4E5B9L;

@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.store;
 
-/// How a state was first reached, as one word: the number of the state before, and which of its
-/// transitions; or that it is initial, and which of the initial states.
+/// Encodes a state's predecessor link in one `long`: the predecessor's number and the index of
+/// the transition taken. For an initial state, it holds a marker and the state's index.
 public final class Predecessor {
 
     private static final int ORDINAL_BITS = 24;
@@ -10,32 +10,26 @@ public final class Predecessor {
 
     private Predecessor() {}
 
-    /// The way by a step.
-    ///
-    /// @param from the number of the state before
-    /// @param ordinal the place of the transition among those of the state before
+    /// Returns the link for transition `ordinal` of the state numbered `from`.
     public static long of(long from, int ordinal) {
         return from << ORDINAL_BITS | ordinal;
     }
 
-    /// The way to an initial state.
-    ///
-    /// @param ordinal the place among the initial states
+    /// Returns the link for the initial state with the given index.
     public static long initial(int ordinal) {
         return of(INITIAL, ordinal);
     }
 
-    /// True when the state was initial.
     public static boolean isInitial(long way) {
         return from(way) == INITIAL;
     }
 
-    /// The number of the state before.
+    /// Returns the predecessor's state number.
     public static long from(long way) {
         return way >>> ORDINAL_BITS;
     }
 
-    /// The place of the transition among those of the state before, or of the initial state.
+    /// Returns the index of the transition or initial state.
     public static int ordinal(long way) {
         return (int) (way & ORDINAL_MASK);
     }

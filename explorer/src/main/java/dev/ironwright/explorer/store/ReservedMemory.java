@@ -14,14 +14,14 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.util.Locale;
 
-/// Addresses that are set aside at once and take memory only where something is written.
+/// A reserved range of virtual memory that consumes physical memory only where it is written,
+/// so that a table can grow in place.
 ///
-/// So what grows need not move. By the system's `mmap` (POSIX.1-2008) on Linux and macOS; elsewhere
-/// the memory is taken at once, and there is less of it.
+/// Uses `mmap` on Linux and macOS. Other systems allocate up to 1 GiB immediately.
 @SuppressWarnings("restricted")
 final class ReservedMemory implements AutoCloseable {
 
-    /// The size and alignment of a huge page where the system knows them.
+    /// The size and alignment of a huge page.
     static final long HUGE_PAGE = 1 << 21;
 
     private static final long LEAST = 1L << 28;
@@ -34,7 +34,7 @@ final class ReservedMemory implements AutoCloseable {
     private final MemorySegment memory;
     private final @Nullable Calls calls;
 
-    /// The calls of the system.
+    /// Method handles for the POSIX memory-mapping functions.
     private record Calls(MethodHandle mmap, MethodHandle munmap, MethodHandle madvise) {
 
         static @Nullable Calls found() {
@@ -71,12 +71,12 @@ final class ReservedMemory implements AutoCloseable {
         }
     }
 
-    /// What the flags are called, which systems number differently.
+    /// The platform-specific values of the `mmap` flags.
     private enum Flags {
         LINUX(0x2 | 0x20 | 0x4000),
         MAC(0x2 | 0x1000 | 0x40);
 
-        /// Private, without a file, and without counting against what may be promised.
+        /// `MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE`.
         final int number;
 
         Flags(int number) {
@@ -92,7 +92,7 @@ final class ReservedMemory implements AutoCloseable {
         }
     }
 
-    /// @param bytes how much may be used, when there are so many addresses; less otherwise
+    /// @param bytes the requested size, which is reduced if address space is scarce
     ReservedMemory(long bytes) {
         var flags = Flags.ofThisSystem();
         calls = flags == null ? null : Calls.found();
@@ -117,7 +117,7 @@ final class ReservedMemory implements AutoCloseable {
 
     private static MemorySegment map(long bytes, Flags flags, Calls to) {
         if (bytes < LEAST) {
-            throw new OutOfMemoryError("no addresses are left: wanted=%,d".formatted(bytes));
+            throw new OutOfMemoryError("cannot reserve %,d bytes of virtual memory".formatted(bytes));
         }
         return call(() ->
                 (MemorySegment)
@@ -129,7 +129,7 @@ final class ReservedMemory implements AutoCloseable {
         int _ = call(() -> (int) to.munmap.invokeExact(whole, whole.byteSize()));
     }
 
-    /// Code that throws what it likes.
+    /// A native call through a method handle, which may throw any `Throwable`.
     @FunctionalInterface
     private interface Call<T> {
         T make() throws Throwable;
@@ -149,9 +149,9 @@ final class ReservedMemory implements AutoCloseable {
         return memory;
     }
 
-    /// Asks for huge pages in a range that holds nothing but zeros.
+    /// Requests huge pages for a range that contains only zeros.
     ///
-    /// @param from a multiple of the size of a huge page
+    /// @param from a multiple of the huge page size
     void makeHuge(long from, long bytes) {
         if (calls != null && Flags.ofThisSystem() == Flags.LINUX) {
             var range = memory.asSlice(from, bytes);

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds a folder on a disk for states that memory has no room for, since `/tmp` is often memory.
+/// Finds a disk-backed temporary folder for states that do not fit in memory, since `/tmp` is
+/// often RAM-backed.
 public final class SpareFolder {
 
     private static final List<String> IN_MEMORY = List.of("tmpfs", "ramfs");
 
     private SpareFolder() {}
 
-    /// The first that is on a disk: the one that `TMPDIR` names, Java's, `/var/tmp`, the user's cache;
-    /// Java's own when none is.
+    /// Returns the first disk-backed folder among `TMPDIR`, `java.io.tmpdir`, `/var/tmp` and
+    /// `~/.cache`. Falls back to `java.io.tmpdir`.
     public static Path find() {
         var usual = Path.of(System.getProperty("java.io.tmpdir"));
         return firstOnDisk(
@@ -37,7 +38,7 @@ public final class SpareFolder {
                 .findFirst();
     }
 
-    /// True when what is written there takes memory.
+    /// Returns true if the folder is on a RAM-backed file system.
     static boolean isMemory(Path folder) {
         try {
             return IN_MEMORY.contains(Files.getFileStore(folder).type());

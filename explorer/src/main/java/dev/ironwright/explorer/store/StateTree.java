@@ -5,27 +5,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Tree compression: gives each state a word of its own, which no other state has.
+/// Maps each state vector to a collision-free 64-bit key by tree compression (Laarman, van de
+/// Pol and Weber, SPIN 2011).
 ///
-/// This is the tree compression of Laarman, van de Pol and Weber (SPIN 2011). The ids of a state are
-/// the leaves of a binary tree; a node stands for the pair of its children by a number; the two
-/// children of the root, side by side, are the word. States share most of their nodes, so there are
-/// far fewer pairs than states.
+/// The vector's ids are the leaves of a binary tree. Each inner node is the interned pair of
+/// its children, and the root's two children form the key. States share most of their nodes.
 ///
-/// A node whose right half is empty has its left child's number itself, which no pair of its own
-/// level has. So it does
-/// not matter how many slots there will ever be: slots that were never used cost nothing, and a word
-/// stays right when a slot comes into use. A slot's leaf is found by the bits of its place in reverse,
-/// so that both halves of the tree are used alike however many slots there are.
+/// A node with an empty right subtree reuses its left child's number, so unused slots cost
+/// nothing and keys stay valid when more slots come into use. Slots map to leaves in
+/// bit-reversed order, which keeps the tree balanced.
 public final class StateTree {
 
     private final int depth;
 
-    /// By the level of the node that a pair stands for: a pair may be that of a node's children, or
-    /// that of its left child's, and must not be taken for the other.
+    /// One table per tree level, so that a node's number cannot be confused with one inherited
+    /// from its left child.
     private final PairNumbers[] pairs;
 
-    /// @param width the most slots that a state may have
+    /// @param width the maximum number of slots in a state
     public StateTree(int width) {
         depth = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, width - 1));
         var next = new AtomicInteger(-1);
@@ -35,14 +32,14 @@ public final class StateTree {
                         .toArray(PairNumbers[]::new);
     }
 
-    /// The word of a state.
+    /// Returns the key of a state.
     public long word(int[] state) {
         var view = new View();
         view.begin(state, state.length);
         return view.word();
     }
 
-    /// A view for one thread.
+    /// Returns a new view for use by one thread.
     public View view() {
         return new View();
     }
@@ -57,7 +54,8 @@ public final class StateTree {
         return Stream.of(pairs).mapToLong(PairNumbers::bytes).sum();
     }
 
-    /// The nodes of one state and, for a moment, of one that differs from it in a few slots.
+    /// The tree nodes of one state, with undoable updates for computing its successors' keys
+    /// incrementally.
     public final class View {
 
         private final int leaves = 1 << depth;
@@ -68,7 +66,7 @@ public final class StateTree {
 
         private View() {}
 
-        /// Looks at a state.
+        /// Loads a state.
         public void begin(int[] state, int slots) {
             touches = 0;
             Arrays.fill(nodes, leaves, nodes.length, 0);
@@ -84,7 +82,7 @@ public final class StateTree {
             return leaves + (Integer.reverse(slot) >>> Integer.SIZE - depth);
         }
 
-        /// The state looked at differs in this slot, until [#restore].
+        /// Changes a slot until the next [#restore].
         public void set(int slot, int id) {
             write(leaf(slot), id);
         }
@@ -95,7 +93,7 @@ public final class StateTree {
             nodes[node] = number;
         }
 
-        /// The word of the state looked at, with what was set.
+        /// Returns the key of the loaded state, including changes.
         public long word() {
             int done = 0;
             while (done < touches) {
@@ -107,8 +105,8 @@ public final class StateTree {
             return PairNumbers.mix((long) nodes[2] << Integer.SIZE | nodes[3] & 0xFFFFFFFFL);
         }
 
-        /// Leaves come first, then their parents and so on, so a node is asked for when both of its
-        /// children are what they will be.
+        /// Nodes are updated bottom-up, so both children are final when their parent is
+        /// computed.
         private boolean isTouched(int node) {
             for (int i = touches - 1; i >= 0 && touched[i] <= 2 * node + 1; i--) {
                 if (touched[i] == node) {
@@ -118,7 +116,7 @@ public final class StateTree {
             return false;
         }
 
-        /// Forgets what was set.
+        /// Undoes all changes.
         public void restore() {
             while (touches > 0) {
                 touches--;

@@ -1,11 +1,12 @@
 package dev.ironwright.explorer.store;
 
-/// The visited set: remembers which states a search has reached, by their fingerprints.
+/// The set of states that a search has reached, identified by their fingerprints.
 public interface VisitedSet extends AutoCloseable {
 
-    /// Adds several fingerprints in their order, and says of each whether [#add] would have been true.
+    /// Adds fingerprints in order, and marks those for which [#add] would return true.
     ///
-    /// @throws OutOfMemoryError when not all could be added; those that were are marked all the same
+    /// @throws OutOfMemoryError if the set is full; the fingerprints added so far are still
+    ///   marked
     default void addAll(FingerprintBatch batch) {
         for (int i = 0; i < batch.size(); i++) {
             if (add(batch.fingerprint(i))) {
@@ -14,10 +15,10 @@ public interface VisitedSet extends AutoCloseable {
         }
     }
 
-    /// Adds a fingerprint, true when the state is to be expanded for it.
+    /// Adds a fingerprint. Returns true if the state must be expanded.
     boolean add(long fingerprint);
 
-    /// Gives its memory back.
+    /// Releases the memory.
     @Override
     void close();
 }

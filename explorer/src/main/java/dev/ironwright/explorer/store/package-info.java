@@ -1,5 +1,5 @@
-/// What is remembered of states: fingerprints of all, vectors of those not yet expanded, and how
-/// each was first reached.
+/// State storage for the search: visited sets of fingerprints, bit-packed unexpanded states,
+/// and predecessor links for reconstructing traces.
 @NullMarked
 package dev.ironwright.explorer.store;
 

@@ -11,8 +11,8 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 
-/// Hashes of the values behind ids that do not depend on the names of interchangeable hosts and
-/// values.
+/// Caches hashes of state components that are invariant under permutations of interchangeable
+/// hosts and values. They guide the choice of a canonical state.
 final class AnonymousHashes {
 
     private static final VarHandle FACES = MethodHandles.arrayElementVarHandle(Face[].class);
@@ -23,10 +23,11 @@ final class AnonymousHashes {
     private final InterchangeableValues interchangeable;
     private volatile Face[][] faces = new Face[0][];
 
-    /// A value without names: its hash when all points are blank and, for each point that it
-    /// mentions, its hash when that one is marked.
+    /// The permutation-invariant signature of one state component.
     ///
-    /// @param hash of the value with all points blank, and of its slot
+    /// @param hash its hash with all interchangeable hosts and values masked
+    /// @param points the interchangeable hosts and values that it contains
+    /// @param marks for each of those, the hash with only that one marked
     @SuppressWarnings("ArrayRecordComponent")
     record Face(long hash, int[] points, long[] marks) {}
 

@@ -6,14 +6,13 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Finds the canonical representative of a state: one for all that differ only in the names of
-/// points.
+/// Computes the canonical representative of a state under permutations of interchangeable hosts
+/// and values (*points*). Not thread-safe.
 ///
-/// Points are coloured by what does not depend on their names (see [Colours]) and sorted by colour. If
-/// points of one colour can be exchanged without changing the state, there is nothing to choose.
-/// Otherwise each of them is given a colour of its own in turn and the colours are refined again, and of
-/// the states that this leads to the one with the least fingerprint is taken: individualisation and
-/// refinement, as in McKay and Piperno, "Practical graph isomorphism, II" (2014). For one thread.
+/// Points are sorted by a permutation-invariant colour. If swapping points of equal colour
+/// changes the state, each is given a unique colour in turn, the colours are refined, and the
+/// result with the smallest fingerprint wins. This is individualisation and refinement, as in
+/// McKay and Piperno, "Practical graph isomorphism, II" (2014).
 public final class CanonicalStates {
 
     private final Symmetry symmetry;
@@ -40,7 +39,7 @@ public final class CanonicalStates {
         best = new int[tables.width()];
     }
 
-    /// Finds what stands for a state, and gives its fingerprint.
+    /// Canonicalizes a state, and returns the representative's fingerprint.
     public long find(int[] state) {
         System.arraycopy(state, 0, states[0], 0, tables.slots());
         colours.begin(coloursOf[0]);
@@ -50,12 +49,12 @@ public final class CanonicalStates {
         return bestFingerprint;
     }
 
-    /// What was found; written anew by the next [#find].
+    /// Returns the representative. The next call to [#find] overwrites it.
     public int[] state() {
         return best;
     }
 
-    /// The exchanges that lead from the state to what was found.
+    /// Returns the permutation that maps the state to its representative.
     public Permutation word() {
         return bestWord;
     }

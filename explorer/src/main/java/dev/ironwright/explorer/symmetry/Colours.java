@@ -5,12 +5,12 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.util.Arrays;
 
-/// Colours points by how they occur in a state, whatever their names.
+/// Colour refinement (Weisfeiler-Leman) for symmetry reduction: classifies interchangeable
+/// hosts and values by how they occur in a state, regardless of their names.
 ///
-/// A point's colour is refined by the values that mention it: by how each looks with this point marked
-/// and the others blank, and by the colours of the others. That is the refinement of Weisfeiler and
-/// Leman, on values in place of edges. Colours are hashes: two that are the same by chance cost time,
-/// not correctness. For one thread.
+/// Each round combines a colour with the hashes of the state components in which the host or
+/// value occurs, and with the other colours there. Colours are hashes, and a collision affects
+/// only speed. Not thread-safe.
 final class Colours {
 
     private static final long DISTINGUISHED = 0x64697374L;

@@ -13,10 +13,10 @@ import dev.ironwright.protocols.Packets;
 import java.util.Comparator;
 import java.util.List;
 
-/// Puts what was renamed into the order that models may rely on: hosts as the setup has them, packets
-/// by source and destination, and those of one channel as [dev.ironwright.protocols.Inbox] says.
+/// Restores the documented order of host and packet collections after a symmetry permutation:
+/// hosts in setup order, and packets as specified by [dev.ironwright.protocols.Inbox].
 ///
-/// @param network decides whether packets of one channel have an order
+/// @param network determines whether a channel preserves send order
 record InOrder(Network network) {
 
     private static final Comparator<Packet<?>> BY_ENDS =

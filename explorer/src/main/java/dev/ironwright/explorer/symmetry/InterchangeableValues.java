@@ -16,14 +16,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Everything that a model calls interchangeable, numbered: the hosts of a role, or the values of a
-/// list, are a block of points in a row.
+/// Numbers the hosts and values that a model declares symmetric. Each symmetric role or value
+/// list is a contiguous *block* of *points*, and swaps of adjacent points generate all
+/// permutations of a block.
 ///
-/// What exchanges a point with the next one of its block generates all permutations.
-///
-/// @param points hosts and values, block by block
+/// @param points the hosts and values, ordered by block
 /// @param blocks the block of each point
-/// @param numbers the place of each of the points
+/// @param numbers the index of each point
 /// @param kinds the classes of the points
 record InterchangeableValues(
         ImmutableList<Object> points,
@@ -74,13 +73,13 @@ record InterchangeableValues(
     private static RuntimeException noSuchRole(Class<?> state, Instance instance) {
         return Mistake.malformed(
                 instance.model().type(),
-                "a symmetric role is one of the setup's: symmetric=%s available=%s"
+                "%s is declared symmetric but is not a role; the roles are %s"
                         .formatted(
                                 state.getSimpleName(),
                                 instance.setup().roles().stream()
                                         .map(role -> role.state().getSimpleName())
                                         .toList()),
-                "Give the class that was given to `hosts`.");
+                "Pass the same class to `symmetric` as to `hosts`.");
     }
 
     private static void refuseTwice(List<Object> points, Instance instance) {
@@ -88,8 +87,8 @@ record InterchangeableValues(
             if (points.indexOf(points.get(i)) < i) {
                 throw Mistake.malformed(
                         instance.model().type(),
-                        "what is interchangeable is declared once: twice=" + points.get(i),
-                        "One `.symmetric(…)` for each role and list of values.");
+                        "symmetry is declared twice for " + points.get(i),
+                        "Call `.symmetric(…)` once for each role or list of values.");
             }
         }
     }

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.util.Arrays;
 
-/// A permutation, as a product of exchanges: one after the other.
+/// A permutation of interchangeable hosts and values, stored as a sequence of adjacent swaps.
 public final class Permutation {
 
     private int[] generators = new int[16];
@@ -33,14 +33,14 @@ public final class Permutation {
         length = other.length;
     }
 
-    /// Adds these exchanges behind.
+    /// Appends the swaps of another permutation.
     public void then(Permutation other) {
         for (int i = 0; i < other.length; i++) {
             add(other.generators[i]);
         }
     }
 
-    /// The state from which these exchanges lead to this one.
+    /// Applies the inverse of this permutation to a state.
     public int[] undone(Symmetry symmetry, Tables tables, int[] state) {
         var current = state;
         for (int i = length - 1; i >= 0; i--) {

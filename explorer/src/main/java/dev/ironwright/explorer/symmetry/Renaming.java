@@ -39,14 +39,15 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// A permutation of interchangeable hosts and values, applied wherever they occur in a value.
+/// Applies a permutation of interchangeable hosts and values recursively to records and
+/// collections.
 ///
-/// What holds none of them is given back itself. What it does not know how to look into, it leaves as
-/// it is; that this was right is checked with everything else.
+/// Unaffected values are returned as they are. So are values of unknown types; the symmetry
+/// check detects cases in which that is wrong.
 ///
-/// @param images what becomes of what; all else stays
-/// @param kinds the classes of what is exchanged
-/// @param bounds the classes of the bounds, which are the same for all: nothing is renamed in them
+/// @param images the replacement for each permuted value
+/// @param kinds the classes of the permuted values
+/// @param bounds the classes of the model's bounds, which are never permuted
 @SuppressWarnings("ReferenceEquality") // what did not change is the same object
 record Renaming(
         Map<Object, Object> images, Set<Class<?>> kinds, Set<Class<?>> bounds, InOrder order)
@@ -75,7 +76,8 @@ record Renaming(
                 order);
     }
 
-    /// How a record is taken apart and put together.
+    /// The components and canonical constructor of a record class, cached for rebuilding its
+    /// instances.
     private record Form(List<RecordComponent> components, Optional<Constructor<?>> constructor) {
 
         static Form of(Class<?> type) {

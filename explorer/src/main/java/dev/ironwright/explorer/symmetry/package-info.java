@@ -1,5 +1,5 @@
-/// States that differ in nothing but the names of interchangeable hosts and values, taken for one.
-/// Start at [dev.ironwright.explorer.symmetry.Symmetry].
+/// Symmetry reduction, which merges states that differ only by a permutation of interchangeable
+/// hosts or values. Start at [Symmetry].
 @NullMarked
 package dev.ironwright.explorer.symmetry;
 

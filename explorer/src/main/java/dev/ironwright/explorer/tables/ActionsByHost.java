@@ -5,12 +5,12 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.stream.IntStream;
 
-/// The actions of one kind that move the state of each host, by their places in the instance.
+/// Lists, for each host, the indexes of the actions of a given kind that the host can execute.
 final class ActionsByHost {
 
     private ActionsByHost() {}
 
-    /// @param tick what clocks show when they are taken, or [Ticks#ANY]
+    /// @param tick the clock value that the actions read, or [Ticks#ANY]
     static int[][] of(Instance instance, Class<?> kind, int tick) {
         var actions = instance.actions();
         return IntStream.range(0, instance.hosts().size())
@@ -23,7 +23,7 @@ final class ActionsByHost {
                 .toArray(int[][]::new);
     }
 
-    /// The hosts that have any.
+    /// Returns the hosts that have at least one action.
     static int[] hostsWith(int[][] actionsByHost) {
         return IntStream.range(0, actionsByHost.length)
                 .filter(host -> actionsByHost[host].length > 0)

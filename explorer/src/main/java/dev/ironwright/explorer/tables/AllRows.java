@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// The rows of hosts, by what clocks show, and those of the environment where it may do something.
+/// Combines all transition tables of a model: those of untimed actions, those for each clock
+/// value, and those of faults and clock ticks.
 public final class AllRows {
 
     private final Tables tables;
@@ -43,17 +44,17 @@ public final class AllRows {
                 tables.hasEnvironment() ? new EnvironmentRows(tables, cells, list, byTick) : null;
     }
 
-    /// Those of actions that read no clock.
+    /// Returns the rows of actions that read no clock.
     Rows anytime() {
         return anytime;
     }
 
-    /// What an action sees that looks at hosts.
+    /// Returns the reader for a `ReadHosts` action.
     HostsReader hostsReader(int action) {
         return hostsReaders.stream().filter(it -> it.action() == action).findFirst().orElseThrow();
     }
 
-    /// See [ReachedValues#crashes].
+    /// Returns the outcome of every crash evaluated so far.
     public List<HostCrash> crashes() {
         return environment == null ? List.of() : environment.crashes().all();
     }
@@ -115,17 +116,16 @@ public final class AllRows {
         return list.size();
     }
 
-    /// What each use of a row counts for.
+    /// Returns the coverage that each use of a row contributes.
     RowUse use(int id) {
         return list.use(id);
     }
 
-    /// True when a row was there and is no longer.
     boolean isForgotten(int id) {
         return list.isForgotten(id);
     }
 
-    /// Builds the rows that were forgotten.
+    /// Rebuilds the evicted rows.
     void recall() {
         byTick.forEach(each -> new RowRebuilder(tables, each, list).recall());
     }

@@ -4,12 +4,11 @@ import dev.ironwright.explorer.rows.Event;
 
 import org.jspecify.annotations.Nullable;
 
-/// A successor state: where it came from, and which of its slots the step changed.
-///
-/// Made once and filled again for every step, see [Tables#apply].
+/// A reusable buffer for a successor state, which also records its predecessor and the slots of
+/// the state vector that changed. [Tables#apply] fills it.
 public final class Arrival {
 
-    /// What [#event] is when the step was not found in the tables.
+    /// The value of [#event] if the step did not come from the tables.
     public static final int NO_EVENT = -1;
 
     private final int[] state;
@@ -28,12 +27,12 @@ public final class Arrival {
         changed = new int[2 * state.length]; // a slot may be written twice
     }
 
-    /// A state to which no step led.
+    /// Wraps a state that has no predecessor.
     public static Arrival at(int[] initial) {
         return new Arrival(initial);
     }
 
-    /// A state to which a step leads from another.
+    /// Creates the arrival for a step between two states.
     public static Arrival of(int[] before, int[] after) {
         var arrival = new Arrival(after.length);
         arrival.from(before, before.length);
@@ -43,7 +42,7 @@ public final class Arrival {
         return arrival;
     }
 
-    /// Starts over from a state, with no slot changed.
+    /// Resets this buffer to a copy of `origin`.
     void from(int[] origin, int slots) {
         System.arraycopy(origin, 0, state, 0, slots);
         before = origin;
@@ -51,12 +50,12 @@ public final class Arrival {
         event = NO_EVENT;
     }
 
-    /// Says what has happened, once all of it is written.
+    /// Records the event. Must be called after all slots are written.
     void by(Event happened) {
         event = happened.id();
     }
 
-    /// Says what a slot holds.
+    /// Sets a slot, and records whether it changed.
     public void write(int slot, int id) {
         if (state[slot] != id) {
             state[slot] = id;
@@ -65,18 +64,18 @@ public final class Arrival {
         }
     }
 
-    /// The state; written anew when this is filled again.
+    /// Returns the state vector, which is overwritten when this buffer is reused.
     public int[] state() {
         return state;
     }
 
-    /// The state from which the step led here; null when none did.
+    /// Returns the predecessor, or null if there is none.
     public int @Nullable [] before() {
         return before;
     }
 
-    /// The id of the event that led here, or [#NO_EVENT]. It tells what the host that acted was before
-    /// and is now.
+    /// Returns the id of the step's event, or [#NO_EVENT]. It determines the acting host's old
+    /// and new state.
     public int event() {
         return event;
     }

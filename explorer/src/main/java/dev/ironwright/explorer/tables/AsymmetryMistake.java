@@ -3,28 +3,27 @@ package dev.ironwright.explorer.tables;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
-/// The mistake of a model that declares hosts or values interchangeable which are not.
+/// Creates the error for a model that declares hosts or values symmetric but treats them
+/// differently.
 public final class AsymmetryMistake {
 
     private AsymmetryMistake() {}
 
-    /// The mistake of declaring this symmetric.
+    /// Returns the error for one asymmetric pair of results.
     ///
-    /// @param type what treats them differently
-    /// @param rule what should be alike
-    /// @param exchanged the two hosts or values
-    /// @param one what happens with the one
-    /// @param image what happens when they are exchanged
+    /// @param type the asymmetric class
+    /// @param rule a description of the problem
+    /// @param exchanged the two swapped hosts or values
+    /// @param one the original result
+    /// @param image the result after the swap
     public static MistakeException differs(
             Class<?> type, String rule, String exchanged, String one, String image) {
         return new Mistake(
                         Mistake.Kind.NOT_SYMMETRIC,
                         Mistake.Site.of(type),
-                        "%s: exchanged=%s\n  one: %s\n  other: %s"
+                        "%s when %s are swapped\n  original: %s\n  swapped:  %s"
                                 .formatted(rule, exchanged, one, image),
-                        "Hosts or values compared by order, a host's index or neighbour, or one of"
-                                + " them that is special: treat them alike, or do not declare them"
-                                + " symmetric.")
+                        "The model may order these hosts or values, use a host's" + " index or neighbour, or single one out. Treat them all" + " alike, or remove the symmetry declaration.")
                 .asException();
     }
 }

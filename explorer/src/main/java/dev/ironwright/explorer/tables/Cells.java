@@ -32,10 +32,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The cells: every question that was put to a step, with its answer. Each step is run here only.
+/// Evaluates actions and caches the result for each distinct input, as a [LocalCell].
 ///
-/// Every new cell is run a second time, later and in the opposite order, so that a step that depends
-/// on anything but what it is given is noticed. Callers hold the lock of the tables.
+/// Each evaluation is repeated later, in reverse order, to detect actions that are not pure
+/// functions of their inputs. The caller must hold the lock on the tables.
 final class Cells {
 
     private static final int VERIFIED_AT_ONCE = 256;
@@ -43,7 +43,7 @@ final class Cells {
     private final Tables tables;
     private final Steps steps;
 
-    /// The place in the model of each action's type.
+    /// The index in the model of each action's type.
     private final int[] types;
 
     private final Map<LocalCell.Key, LocalCell> cells = new HashMap<>();
@@ -65,7 +65,7 @@ final class Cells {
                         .toArray();
     }
 
-    /// The cell of this key, which a state of the search has.
+    /// Returns the cell for an input that occurs in a reached state.
     LocalCell reached(LocalCell.Key key, Object state, Object read) {
         var cell = cell(key, state, read);
         if (onReached != null) {
@@ -74,12 +74,12 @@ final class Cells {
         return cell;
     }
 
-    /// Tells of every cell that is reached, sometimes again.
+    /// Sets the listener for reached cells, which may see a cell more than once.
     void onReached(Consumer<LocalCell> listener) {
         onReached = listener;
     }
 
-    /// The cell of this key, which runs the step when it is new.
+    /// Returns the cell for a key, evaluating the action on a cache miss.
     LocalCell cell(LocalCell.Key key, Object state, Object read) {
         var known = cells.get(key);
         if (known != null) {
@@ -101,13 +101,13 @@ final class Cells {
         return cell;
     }
 
-    /// False while somebody knows cells by what they are keyed by, or events by their ids.
+    /// Returns false if the symmetry check or the ghost variables depend on stable cells and
+    /// event ids.
     boolean mayBeForgotten() {
         return onReached == null && !tables.hasGhost();
     }
 
-    /// Forgets a cell of which only one row holds the answer: what a packet does is asked for each
-    /// content of its channel.
+    /// Evicts a cell, unless it is a packet delivery, which several rows share.
     void forget(LocalCell cell) {
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             cells.remove(cell.key());
@@ -115,7 +115,7 @@ final class Cells {
         }
     }
 
-    /// Says that the row is built again that held the answer of a forgotten cell.
+    /// Corrects the cell count when an evicted row is rebuilt.
     void recall(LocalCell cell) {
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             forgotten--;
@@ -123,7 +123,7 @@ final class Cells {
         }
     }
 
-    /// A word for what a cell leads to.
+    /// Returns a hash of a cell's outcomes.
     private long wordOf(LocalCell cell) {
         long word = cell.moves().size();
         int host = cell.key().host();
@@ -145,13 +145,13 @@ final class Cells {
         return word;
     }
 
-    /// The word of the shared variables, or of the other host's state when two act together.
+    /// Returns the hash of the shared variables, or of the partner's state in a pair action.
     long otherWord(LocalCell.Key key, int id) {
         int other = otherHost(key);
         return other < 0 ? tables.sharedValues().word(id) : tables.states(other).word(id);
     }
 
-    /// The place of the other host that takes part, or -1.
+    /// Returns the index of the partner host, or -1.
     int otherHost(LocalCell.Key key) {
         return tables.instance().actions().get(key.action()).action() instanceof PairAction<?, ?>
                 ? (int) (key.read() >> Integer.SIZE)
@@ -167,12 +167,12 @@ final class Cells {
         if (!role.state().isInstance(written)) {
             throw Mistake.malformed(
                     tables.instance().actions().get(key.action()).action().getClass(),
-                    "another host gets a state of its role: host=%s state=%s written=%s"
+                    "the state of %s must be a %s, but the action wrote %s"
                             .formatted(
                                     tables.instance().hosts().get(other),
                                     role.state().getSimpleName(),
                                     written),
-                    "Give `write` the next state of the other host.");
+                    "Pass the other host's next state to `write`.");
         }
         return tables.states(other).id(written);
     }
@@ -203,7 +203,7 @@ final class Cells {
                                 read,
                                 outcome,
                                 List.of(),
-                                reason("there is nothing to choose from"),
+                                reason("the action's set of outcomes is empty"),
                                 outcome);
                 case Outcome.Stay<?> _ ->
                         cell(key, action, state, read, outcome, List.of(Outcome.to(state)));
@@ -249,9 +249,9 @@ final class Cells {
                 && !(action.action() instanceof PairAction<?, ?>)) {
             throw Mistake.malformed(
                     action.action().getClass(),
-                    "only an action that reads the shared variables may write them: action="
+                    "the shared variables are written without being read by the action "
                             + action.type().name(),
-                    "Implement HostSharedAction, whose step is given the shared variables.");
+                    "Implement HostSharedAction, whose step receives the shared variables.");
         }
         var sent = new TreeMap<Integer, List<Message>>();
         var packets = new ArrayList<Packet<?>>();
@@ -294,9 +294,9 @@ final class Cells {
         return new Mistake(mistake.kind(), site, mistake.what(), mistake.usualCause());
     }
 
-    /// Runs every cell that was run once a second time, the newest first.
+    /// Evaluates all unverified cells a second time, newest first.
     ///
-    /// @throws MistakeException when one answers differently, or changed what it was given
+    /// @throws MistakeException if a result differs or an action modified its input
     void verify() {
         var values = new UnchangedValues(tables);
         while (!unverified.isEmpty()) {
@@ -328,18 +328,17 @@ final class Cells {
         return mistake(
                 cell,
                 Mistake.Kind.MUTABLE_STATE,
-                "a step changed the state, packet or shared variables that it was given",
-                "A class whose fields can be set: make it a record, and give the next state to"
-                        + " `to`.");
+                "a step modified its input state, packet or shared variables",
+                "Make the mutable class a record, and pass the next state to `to`.");
     }
 
     private MistakeException unstable(LocalCell cell, Outcome<?> again) {
         return mistake(
                 cell,
                 Mistake.Kind.UNSTABLE,
-                "a step answers differently when it is asked again: first=%s second=%s"
-                        .formatted(cell.answer(), again),
-                "A clock, randomness, a static variable, or the order of a hash set.");
+                "a step returned different results for the same input: first %s, then %s"
+                        .formatted(StepMistakes.describe(cell.answer()), StepMistakes.describe(again)),
+                "The step may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on its" + " arguments.");
     }
 
     private MistakeException mistake(

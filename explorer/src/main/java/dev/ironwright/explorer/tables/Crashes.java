@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.HostCrash;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.protocols.Faults;
@@ -16,10 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What survives when hosts crash. Callers hold the lock of the tables.
+/// Computes and caches the states in which a host can restart after a crash. The caller must
+/// hold the lock on the tables.
 final class Crashes {
 
-    /// How many crashes that no state of the search has are compared with their images.
+    /// The maximum number of unreached crashes to check for symmetry.
     private static final int MOST = 100_000;
 
     private final Tables tables;
@@ -29,7 +31,7 @@ final class Crashes {
     private final List<Crash> known = new ArrayList<>();
     private final Queue<Crash> unchecked = new ArrayDeque<>();
 
-    /// A host that crashes in this state, and what is left.
+    /// The id of a host's state before a crash, and the ids of its possible states afterwards.
     private record Crash(int host, int before, List<Integer> after) {}
 
     Crashes(Tables tables) {
@@ -65,7 +67,7 @@ final class Crashes {
         return crash.after;
     }
 
-    /// Every crash that was asked about.
+    /// Returns every crash evaluated so far.
     List<HostCrash> all() {
         var all = new ArrayList<HostCrash>();
         for (var crash : known) {
@@ -90,7 +92,7 @@ final class Crashes {
         unchecked.clear();
     }
 
-    /// The image is a crash that is checked, too.
+    /// Also queues the permuted crash for checking.
     private void compare(Crash crash, Equivariance.Exchange exchange) {
         var images = exchange.images();
         int host = images.host(crash.host);
@@ -109,7 +111,7 @@ final class Crashes {
 
     private String said(Crash crash) {
         var states = tables.states(crash.host);
-        return "%s=%s survives=%s"
+        return "%s crashes in %s and restarts in %s"
                 .formatted(
                         instance.hosts().get(crash.host),
                         states.value(crash.before),
@@ -118,7 +120,7 @@ final class Crashes {
                                 .collect(Collectors.joining(" or ")));
     }
 
-    /// Asked twice, as every step is: what survives depends on the state alone.
+    /// Evaluates the crash function twice, to detect nondeterminism.
     private <H> List<H> outcomes(Faults.Crashes<H> crash, Object state) {
         var first = ask(crash, state);
         var again = ask(crash, state);
@@ -126,16 +128,16 @@ final class Crashes {
             throw new Mistake(
                             Mistake.Kind.UNSTABLE,
                             Mistake.Site.of(instance.model().type(), "setup"),
-                            "what survives a crash is another when it is asked again: state=%s first=%s second=%s"
+                            ("the crash function returned different results for %s:" + " first %s, then %s")
                                     .formatted(state, first, again),
-                            "A clock, randomness, or a static variable.")
+                            "It may depend on the system time, randomness or a static" + " variable. Make it depend only on the host's state.")
                     .asException();
         }
         if (first.isEmpty()) {
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
                             Mistake.Site.of(instance.model().type(), "setup"),
-                            "a crash has no outcome: state=" + state,
+                            "a crash has no outcome in the state " + state,
                             "Return at least one state from the function given to `crashesOneOf`.")
                     .asException();
         }
@@ -151,14 +153,13 @@ final class Crashes {
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(instance.model().type(), "setup"),
-                                "what survives a crash threw %s: state=%s message=%s"
+                                "the crash function threw %s in the state %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
                                                 state,
-                                                thrown.getMessage()),
+                                                StepMistakes.detail(thrown)),
                                 UsualCause.of(
                                         thrown,
-                                        "A state that it does not expect: a host may crash in"
-                                                + " any.")));
+                                        "A host can crash at any time. Make the" + " function handle every reachable state.")));
     }
 }

@@ -2,12 +2,13 @@ package dev.ironwright.explorer.tables;
 
 import java.io.Serial;
 
-/// A limit was met while the initial states were being listed, so that some are missing.
+/// Thrown when a search limit is reached while initial states are being enumerated or a
+/// checkpoint is being rechecked.
 public final class CutException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
 
     public CutException() {
-        super("cut while the initial states were listed");
+        super("a search limit was reached during initialization");
     }
 }

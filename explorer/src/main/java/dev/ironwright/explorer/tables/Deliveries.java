@@ -14,7 +14,8 @@ import dev.ironwright.protocols.model.Instance.BoundAction;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What happens to the packets of a channel: they are received, or lost where the network loses any.
+/// Builds the transitions for the packets in a channel: their deliveries and, on a lossy
+/// network, their losses.
 final class Deliveries {
 
     private final Tables tables;
@@ -23,7 +24,7 @@ final class Deliveries {
     private final Instance instance;
     private final int[][] receiveActions;
 
-    /// @param tick what clocks show when the actions are taken, or [Ticks#ANY] for those that read none
+    /// @param tick the clock value that the actions read, or [Ticks#ANY]
     Deliveries(Tables tables, Cells cells, int tick) {
         this.tables = tables;
         this.cells = cells;
@@ -37,7 +38,7 @@ final class Deliveries {
         return receiveActions[host].length > 0;
     }
 
-    /// Adds what can happen to the packets of a channel while the receiver is in this state.
+    /// Adds the transitions for a channel content and a receiver state.
     void add(Row.Builder row, Channel channel, int state, int content) {
         var network = instance.setup().network();
         var packets = channel.content(content);

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The rows where the environment has a say: those of hosts that it lets through, and its own.
+/// The transition tables for a model with faults or clocks.
 ///
-/// Three kinds of its own: of an environment alone; of a host's state and the environment, for its
-/// crash; of a channel's content and the environment, for what is lost and doubled.
+/// Filters out host actions that a crash, a partition or the clock prevents. Adds three kinds
+/// of environment transition: restarts, partitions and ticks; crashes; and packet drops and
+/// duplications.
 final class EnvironmentRows {
 
-    /// Of what the environment has nothing to do with.
+    /// The environment key for drops that consume no fault budget.
     private static final int FREE = -1;
 
     private final Tables tables;
@@ -41,7 +42,9 @@ final class EnvironmentRows {
     private final boolean disturbs;
     private volatile Sources sources = new Sources(-1, List.of());
 
-    /// @param channels how many there were
+    /// The cached list of transition lookups, valid until another channel is created.
+    ///
+    /// @param channels the number of channels when the list was built
     private record Sources(int channels, List<RowSource> all) {}
 
     /// @param ofHosts the rows of actions that read no clock, and those for each tick
@@ -82,7 +85,7 @@ final class EnvironmentRows {
         return n;
     }
 
-    /// Where the rows are found, for the channels that there are.
+    /// Returns the row sources for the current channels.
     List<RowSource> sources() {
         var known = sources;
         return known.channels == tables.channels().length ? known.all : findSources();
@@ -137,7 +140,8 @@ final class EnvironmentRows {
         return row != null ? row : buildDisturbed(channel, content, key);
     }
 
-    /// True when a packet may be lost here without a budget: a partition breaks what is under way.
+    /// Returns true if drops consume no budget, because the network is lossy or the channel is
+    /// partitioned.
     private boolean losesFreely(Channel channel, int id) {
         return loses || id == FREE || !environments.at(id).connects(channel.from(), channel.to());
     }
@@ -201,7 +205,7 @@ final class EnvironmentRows {
         }
     }
 
-    /// False when the packet is one with the one before it.
+    /// Returns false if the packet repeats the previous one in an unordered channel.
     static boolean isOther(ImmutableIntArray packets, int place, Network network) {
         return network.ordered() || place == 0 || packets.get(place) != packets.get(place - 1);
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableIntArray;
@@ -26,14 +27,14 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Verifies symmetry: steps must treat interchangeable hosts and values alike.
+/// Verifies a declared symmetry: permuting an action's inputs must permute its result in the
+/// same manner.
 ///
-/// A step that is asked about its renamed host, state and packet must answer with its answer renamed.
-/// Every cell that was reached is compared with its image under each generator of the group; then the
-/// images are, until all their images were, or there are too many of them.
+/// Every reached action evaluation is compared with its image under each generator of the
+/// symmetry group. The images are then checked in turn, up to a limit.
 public final class Equivariance {
 
-    /// How many cells that no state of the search has are compared with their images.
+    /// The maximum number of unreached cells to check.
     private static final int MOST = 100_000;
 
     private final Tables tables;
@@ -46,12 +47,12 @@ public final class Equivariance {
     private final GhostSymmetryCheck ghosts;
     private int beyond;
 
-    /// A generator of the group.
+    /// A generator of the symmetry group, which swaps two hosts or values.
     ///
-    /// @param words what it exchanges
+    /// @param words the names of the two, for messages
     public record Exchange(String words, Images images) {}
 
-    /// Watches the cells of these tables, of which none was reached yet.
+    /// Starts observing the tables, in which no cell may have been reached yet.
     public Equivariance(Tables tables, List<Exchange> exchanges) {
         this.tables = tables;
         this.exchanges = List.copyOf(exchanges);
@@ -73,14 +74,14 @@ public final class Equivariance {
         return compared.size();
     }
 
-    /// The number of cells that are only images, and were not compared with theirs.
+    /// Returns the number of permuted cells that remain unchecked.
     public int left() {
         return (int) images.stream().filter(cell -> !compared.contains(cell.key())).count();
     }
 
-    /// Compares what was reached since the last time.
+    /// Checks the cells reached since the last call.
     ///
-    /// @throws MistakeException when a step treats equals differently
+    /// @throws MistakeException if a step is not symmetric
     public void check() {
         synchronized (tables) {
             tables.journal().asWhole(Question.LIKENESS, this::compareAll);
@@ -211,7 +212,7 @@ public final class Equivariance {
         };
     }
 
-    /// The id of the images of the hosts' states, in the eyes of the action's image.
+    /// Returns the id of the permuted host states, as read by the permuted action.
     private int image(HostsReader hostsReader, int states, Images images, int action) {
         var renamed = new int[tables.hosts()];
         var hosts = hostsReader.hosts();
@@ -222,14 +223,14 @@ public final class Equivariance {
         return tables.rowTable().hostsReader(action).id(renamed);
     }
 
-    /// What may happen; that has no order.
+    /// Returns a cell's outcomes, ignoring their order.
     private Multiset<ImmutableIntArray> effects(LocalCell cell) {
         var effects = HashMultiset.<ImmutableIntArray>create();
         cell.moves().forEach(move -> effects.add(effect(move)));
         return effects;
     }
 
-    /// What happens, by ids. Packets to different hosts have no order.
+    /// Encodes an outcome as ids, ignoring the order of sends to different hosts.
     private ImmutableIntArray effect(LocalCell.LocalMove move) {
         if (move.sends().isEmpty()) {
             return ImmutableIntArray.of(move.next(), move.shared());
@@ -288,8 +289,8 @@ public final class Equivariance {
     private String said(LocalCell cell) {
         int host = cell.key().host();
         var self = host < 0 ? "shared" : tables.instance().hosts().get(host).toString();
-        var read = cell.read().equals(cell.state()) ? "" : " reads=" + cell.read();
-        return "action=%s %s=%s%s outcome=%s"
-                .formatted(cell.action().action(), self, cell.state(), read, cell.outcome());
+        var read = cell.read().equals(cell.state()) ? "" : ", reading " + cell.read();
+        return "%s at %s in state %s%s: %s"
+                .formatted(cell.action().action(), self, cell.state(), read, StepMistakes.describe(cell.outcome()));
     }
 }

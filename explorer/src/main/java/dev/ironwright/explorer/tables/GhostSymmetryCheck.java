@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.Step;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.rows.Event;
@@ -11,11 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 
-/// Verifies that ghost variables treat interchangeable hosts and values alike. Callers hold the
-/// lock of the tables.
+/// Verifies that updates of ghost variables respect the model's declared symmetry. The caller
+/// must hold the lock on the tables.
 final class GhostSymmetryCheck {
 
-    /// How many meetings that no state of the search has are compared with their images.
+    /// The maximum number of unreached updates to check.
     private static final int MOST = 100_000;
 
     private final Tables tables;
@@ -33,10 +34,10 @@ final class GhostSymmetryCheck {
         tables.ghosts().onMeeting((ghost, event) -> met.add(new Meeting(ghost, event)));
     }
 
-    /// Remembers which event is the image of which.
+    /// Records the image of each event.
     ///
-    /// @param events by what happens in them, renamed
-    /// @param imageEvents by what happens in them
+    /// @param events the original events, keyed by their permuted effect
+    /// @param imageEvents the permuted events, keyed by their effect
     void pair(
             Equivariance.Exchange exchange,
             Map<ImmutableIntArray, Event> events,
@@ -69,7 +70,7 @@ final class GhostSymmetryCheck {
         if (exchange.images().id(slot, after) != imageAfter) {
             throw AsymmetryMistake.differs(
                     ghosts.value(meeting.ghost).getClass(),
-                    "ghost variables see interchangeable hosts or values differently",
+                    "ghost variables treat interchangeable hosts or values differently",
                     exchange.words(),
                     said(meeting.ghost, meeting.event, after),
                     said(image, event, imageAfter));
@@ -78,7 +79,12 @@ final class GhostSymmetryCheck {
 
     private String said(int ghost, Event event, int after) {
         var ghosts = tables.ghosts();
-        return "before=%s step=%s after=%s"
-                .formatted(ghosts.value(ghost), event.step(), ghosts.value(after));
+        var step = switch (event.step()) {
+case Step.Taken taken -> taken.action() + " at " + taken.host() + taken.received().map(packet -> " receiving " + packet).orElse("");
+case Step.Shared shared -> shared.action().toString();
+case Step.Environmental other -> other.words();
+};
+return "from %s, %s leads to %s"
+                .formatted(ghosts.value(ghost), step, ghosts.value(after));
     }
 }

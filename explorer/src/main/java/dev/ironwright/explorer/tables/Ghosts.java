@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The ghost variables by id, and what they become after each event.
+/// Interns the values of the ghost (history) variables, and caches their update for each step.
 final class Ghosts {
 
     private final Object lock;
@@ -28,7 +28,7 @@ final class Ghosts {
     private final Map<Integer, Event> events = new HashMap<>();
     private Meeting onMeeting = (_, _) -> {};
 
-    /// @param first the variables as they begin, when there are any
+    /// @param first the initial ghost variables, if any
     Ghosts(Tables tables, Steps steps, Optional<Ghost<?>> first, Journal journal) {
         lock = tables;
         cached = tables.optimizations().enabled();
@@ -49,7 +49,7 @@ final class Ghosts {
         }
     }
 
-    /// Remembers the events of a row, which a journal tells by their ids.
+    /// Indexes a row's events, which the journal refers to by id.
     void remember(Event[] ofRow) {
         for (var event : ofRow) {
             events.put(event.id(), event);
@@ -80,7 +80,7 @@ final class Ghosts {
         return known == PairMap.ABSENT || !cached ? compute(ghost, event) : known;
     }
 
-    /// Tells of ghost variables and an event that met for the first time.
+    /// A listener called when a step is first applied to a given value of the ghost variables.
     @FunctionalInterface
     interface Meeting {
         void of(int ghost, Event event);

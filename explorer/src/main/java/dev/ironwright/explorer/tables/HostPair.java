@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Two hosts that may act together.
+/// An ordered pair of hosts that can execute a joint [PairAction], with its cached transitions.
 ///
-/// @param place its place among all
-/// @param actions those of the first host
+/// @param place the pair's index among all pairs
+/// @param actions the indexes of the actions that the first host initiates
 @SuppressWarnings("ArrayRecordComponent")
 record HostPair(int place, int host, int other, int[] actions, RowMap rows) {
 
-    /// All pairs with an action that is taken when clocks show this tick.
+    /// Returns all pairs that have an action for this clock value.
     static List<HostPair> of(Instance instance, int tick) {
         var acting = ActionsByHost.of(instance, PairAction.class, tick);
         var all = new ArrayList<HostPair>();
@@ -34,7 +34,7 @@ record HostPair(int place, int host, int other, int[] actions, RowMap rows) {
         return List.copyOf(all);
     }
 
-    /// What a cell is keyed by that reads another host.
+    /// Encodes a partner host and its state for a cell key.
     static long key(int host, int state) {
         return (long) host << Integer.SIZE | state;
     }

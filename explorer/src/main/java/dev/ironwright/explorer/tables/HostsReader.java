@@ -12,10 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The states of all hosts that a [ReadHosts] looks at, as one id.
+/// Interns the combined host states that a [ReadHosts] action reads as a single id.
 ///
-/// Found host by host: the id of the first few states and the next one give the id of one more. Reads take no
-/// lock.
+/// The id is computed like a trie lookup, one host at a time. Reads take no lock.
 final class HostsReader {
 
     private final Tables tables;
@@ -36,7 +35,7 @@ final class HostsReader {
                         .toArray();
     }
 
-    /// One for each such action, in their order.
+    /// Creates one reader per `ReadHosts` action, in action order.
     static List<HostsReader> of(Tables tables) {
         var actions = tables.instance().actions();
         return IntStream.range(0, actions.size())
@@ -45,24 +44,22 @@ final class HostsReader {
                 .toList();
     }
 
-    /// The place of the action in the instance.
+    /// Returns the action's index in the instance.
     int action() {
         return action;
     }
 
-    /// The places of the hosts.
+    /// Returns the indexes of the hosts read.
     int[] hosts() {
         return hosts.clone();
     }
 
-    /// The rows by the shared variables and these ids.
+    /// Returns the rows, keyed by shared variables and combined id.
     RowMap rows() {
         return rows;
     }
 
-    /// The id of what the hosts are in.
-    ///
-    /// @param state the ids of their states, by place
+    /// Returns the combined id of the host states in a state vector.
     int id(int[] state) {
         int id = 0;
         for (int host : hosts) {
@@ -91,14 +88,15 @@ final class HostsReader {
         }
     }
 
-    /// The id of a host's state among those behind an id. Callers hold the lock of the tables.
+    /// Extracts one host's state id from a combined id. The caller must hold the lock on the
+    /// tables.
     ///
-    /// @param place of the host among [#hosts]
+    /// @param place the host's index in [#hosts]
     int state(int id, int place) {
         return all.get(id).get(place);
     }
 
-    /// What the action is given. Callers hold the lock of the tables.
+    /// Returns the argument to pass to the action. The caller must hold the lock on the tables.
     Hosts<?> value(int id) {
         var states = new ArrayList<At<Object>>();
         for (int place = 0; place < hosts.length; place++) {

@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// What a renaming of hosts and values makes of the ids in a state: a table of ids for each slot.
+/// Applies one symmetry permutation to state vectors, using a lookup table of value ids for
+/// each slot.
 ///
-/// So a state is renamed without its values being looked at. Found out when first asked for, under
-/// the lock of the tables.
+/// The entries are computed on first use, under the lock on the transition tables. After that,
+/// permuting a state does not touch model values.
 public final class Images {
 
     private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
@@ -38,7 +39,7 @@ public final class Images {
     /// The image of each id plus 1, by slot.
     private volatile int[][] ids = new int[0][];
 
-    /// @param renaming gives each value its image, host ids included
+    /// @param renaming applies the permutation to any value, including host ids
     public Images(Tables tables, UnaryOperator<Object> renaming) {
         this.tables = tables;
         this.renaming = renaming;
@@ -52,12 +53,12 @@ public final class Images {
                         .toArray();
     }
 
-    /// A value's image.
+    /// Applies the permutation to a value.
     public Object of(Object value) {
         return renaming.apply(value);
     }
 
-    /// The place of a host's image.
+    /// Returns the index of a host's image.
     public int host(int host) {
         return hosts[host];
     }
@@ -147,13 +148,13 @@ public final class Images {
         tables.journal().found(question, place, slot, id, image);
     }
 
-    /// Finds out again what a journal tells. Callers hold the lock of the tables.
+    /// Replays a journal entry. The caller must hold the lock on the tables.
     void ask(Question question, int slot, int id) {
         switch (question) {
             case IMAGE_SLOT -> computeSlot(slot);
             case IMAGE -> compute(slot, id);
             case IMAGE_MESSAGE -> message(tables.channelAt(slot), id);
-            default -> throw new IllegalArgumentException("no image: " + question);
+            default -> throw new IllegalArgumentException("expected a journal entry for a permutation, but found " + question);
         }
     }
 
@@ -202,8 +203,8 @@ public final class Images {
                 tables.instance().setup().network().ordered() ? images : images.sorted());
     }
 
-    /// The place in the instance of an action's image, or -1 when that is none of its actions. Callers
-    /// hold the lock of the tables.
+    /// Returns the index of the permuted action, or -1 if it does not exist. The caller must
+    /// hold the lock on the tables.
     int action(int action) {
         return actionImages.computeIfAbsent(action, this::imageOfAction);
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.environment.Ticks;
 import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.protocols.Message;
@@ -14,19 +15,20 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The actions over inboxes, each with what it sees of the network for each of its hosts.
+/// Creates an [InboxReader] for each combination of a [ReadInbox] action and a host that can
+/// execute it.
 public final class InboxActions {
 
     private final Tables tables;
     private final int tick;
     private final List<InboxAction> all = new ArrayList<>();
 
-    /// An action over an inbox, for one host.
+    /// An inbox-reading action bound to one host, with its cached transitions.
     ///
-    /// @param place its place among all
+    /// @param place its index among all such bindings
     record InboxAction(int place, int action, int host, InboxReader reader, RowMap rows) {}
 
-    /// @param tick what clocks show when they are taken, or [Ticks#ANY]
+    /// @param tick the clock value that the actions read, or [Ticks#ANY]
     InboxActions(Tables tables, int tick) {
         this.tables = tables;
         this.tick = tick;
@@ -57,7 +59,7 @@ public final class InboxActions {
         }
     }
 
-    /// True when an action moves the state of this host's role.
+    /// Returns true if the action applies to this host's role.
     public static boolean moves(BoundAction action, Instance instance, int host) {
         return action.type().state().isAssignableFrom(instance.role(host).state());
     }
@@ -80,11 +82,11 @@ public final class InboxActions {
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(action, "reads"),
-                                "the filter of an inbox threw %s: action=%s message=%s"
+                                "the inbox filter threw %s in the action %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
                                                 action.getSimpleName(),
-                                                thrown.getMessage()),
-                                UsualCause.of(thrown, "A message that `reads` does not expect.")));
+                                                StepMistakes.detail(thrown)),
+                                UsualCause.of(thrown, "Make `reads` handle every message of its type.")));
     }
 }

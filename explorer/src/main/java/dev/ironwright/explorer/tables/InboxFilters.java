@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Verifies that actions over an inbox look at the same messages, whatever the names in them. Callers
-/// hold the lock of the tables.
+/// Verifies that the message filters of inbox-reading actions respect the model's declared
+/// symmetry. The caller must hold the lock on the tables.
 final class InboxFilters {
 
     private final Tables tables;
@@ -22,7 +22,7 @@ final class InboxFilters {
         this.exchanges = List.copyOf(exchanges);
     }
 
-    /// Compares what was sent since the last time.
+    /// Checks the messages sent since the last call.
     void check() {
         for (var each : tables.rowTable().anytime().readers) {
             for (var channel : tables.channels()) {
@@ -33,7 +33,6 @@ final class InboxFilters {
         }
     }
 
-    /// What an action over an inbox reads for a host.
     InboxReader reader(int action, int host) {
         return Arrays.stream(tables.rowTable().anytime().readers)
                 .filter(each -> each.action() == action && each.host() == host)
@@ -67,10 +66,10 @@ final class InboxFilters {
                 || sight.reader.reads(self) != reader(image, images.host(host)).reads(other)) {
             throw AsymmetryMistake.differs(
                     actions.get(action).action().getClass(),
-                    "an inbox leaves out interchangeable hosts or values differently",
+                    "an inbox filter treats interchangeable hosts or values differently",
                     exchange.words(),
-                    "action=%s message=%s".formatted(actions.get(action).action(), self),
-                    "action=%s message=%s"
+                    "%s with the message %s".formatted(actions.get(action).action(), self),
+                    "%s with the message %s"
                             .formatted(images.of(actions.get(action).action()), other));
         }
     }

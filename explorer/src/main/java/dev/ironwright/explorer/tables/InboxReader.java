@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// What one reader sees of the packets that lie in the network for a host, as one id.
+/// Interns the in-flight packets that one action or claim reads as a single inbox id.
 ///
-/// A reader looks at some messages only. What it sees of one channel's content is a view; the views
-/// of all channels to the host are folded, in the order of the channels, to the id of an inbox. So
-/// states that differ only in packets that this reader does not look at share an inbox.
+/// Each channel's content is filtered to the relevant messages (a *view*), and the views are
+/// combined in channel order. States that differ only in other packets get the same id, and so
+/// share cached results.
 public final class InboxReader {
 
     private static final VarHandle VIEWS = MethodHandles.arrayElementVarHandle(int[].class);
@@ -45,14 +45,15 @@ public final class InboxReader {
     private final int place;
     private volatile Sights sights = new Sights(-1, new Sight[0], new Sight[0]);
 
-    /// The channels there are while so many kinds of packets were sent, and those of which something is in
-    /// the inbox.
+    /// The filter caches of all channels, and of those that carry relevant messages. Rebuilt
+    /// when a channel or message type first appears.
     @SuppressWarnings("ArrayRecordComponent")
     private record Sights(int kinds, Sight[] all, Sight[] read) {}
 
     private record ViewKey(int slot, ImmutableIntArray messages) {}
 
-    /// A channel that is looked at, and what is seen of each of its contents.
+    /// Caches, for each content of one channel, the id of the messages that pass the inbox
+    /// filter.
     private static final class Sight {
         final Channel channel;
 
@@ -77,22 +78,22 @@ public final class InboxReader {
         }
     }
 
-    /// The packets that were asked for last: several claims look at the same.
+    /// Caches the most recent inbox, which several claims often read in turn.
     private int latest = -1;
 
     private List<Packet<?>> latestPackets = List.of();
 
-    /// One that looks at all messages of a type.
+    /// Creates a reader for all messages of a type.
     ///
-    /// @param host the place of the host whose inbox it is, or -1 for the packets to any host
+    /// @param host the index of the destination host, or -1 for all hosts
     public InboxReader(Tables tables, int host, Class<?> type) {
         this(tables, host, type, type::isInstance, (_, _, _, _, _) -> {}, -1);
     }
 
-    /// One whose inboxes are told in a journal.
+    /// Creates a reader that records its ids in the journal.
     ///
-    /// @param reads the messages that are looked at, all of the type
-    /// @param place its place among all that are
+    /// @param reads the message filter, which accepts only messages of `type`
+    /// @param place the reader's index in journal entries
     InboxReader(
             Tables tables,
             int host,
@@ -111,7 +112,7 @@ public final class InboxReader {
         foldViews.add(new int[0]);
     }
 
-    /// True when the packets of this channel are looked at.
+    /// Returns true if this reader reads the channel.
     public boolean covers(Channel channel) {
         return host < 0 || channel.to() == host;
     }
@@ -128,7 +129,7 @@ public final class InboxReader {
         return folded;
     }
 
-    /// What is seen of a channel's content; 0 when nothing is.
+    /// Returns the view id of a channel content, or 0 if no message passes the filter.
     public int view(Channel channel, int content) {
         return view(sights().all[channel.slot() - tables.firstChannelSlot()], content);
     }
@@ -214,7 +215,7 @@ public final class InboxReader {
         }
     }
 
-    /// The message ids that are seen in a view, each once however many packets carry it.
+    /// Returns the distinct message ids in a view.
     public ImmutableIntArray messagesOfView(int view) {
         synchronized (tables) {
             return kinds.get(view);
@@ -233,8 +234,8 @@ public final class InboxReader {
         }
     }
 
-    /// The packets of an inbox: by source and destination; those of one channel in the order sent
-    /// where the network keeps it, else by their hash, which is an order that means nothing.
+    /// Returns the packets of an inbox, sorted by source and destination, then by send order on
+    /// an ordered network or by hash otherwise.
     public List<Packet<?>> packets(int inbox) {
         synchronized (tables) {
             if (latest != inbox) {
@@ -245,7 +246,7 @@ public final class InboxReader {
         }
     }
 
-    /// A packet with the hash of its message, which takes longer than to compare.
+    /// A packet with its message hash, precomputed for sorting.
     private record Hashed(Packet<?> packet, long hash) {}
 
     private List<Packet<?>> sorted(int inbox) {
@@ -262,7 +263,8 @@ public final class InboxReader {
                 .toList();
     }
 
-    /// The id of the image of an inbox, which another reader reads. Callers hold the lock.
+    /// Returns the id of the permuted inbox in another reader. The caller must hold the lock on
+    /// the tables.
     int image(int inbox, Images images, InboxReader other) {
         var views = new TreeMap<Integer, ImmutableIntArray>();
         for (int view : foldViews.get(inbox)) {
@@ -277,7 +279,6 @@ public final class InboxReader {
         return folded;
     }
 
-    /// True when a message is looked at.
     boolean reads(Message message) {
         return reads.test(message);
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.protocols.HostId;
@@ -21,22 +22,23 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The initial states: every host starts as its role says, in every combination.
+/// Enumerates the initial global states: all combinations of initial host states and shared
+/// variables that satisfy the setup's `where` conditions.
 final class InitialStates {
 
     private final Tables tables;
     private final BooleanSupplier goOn;
 
-    /// @param goOn asked before each combination
+    /// @param goOn polled before each combination; returns false to stop
     InitialStates(Tables tables, BooleanSupplier goOn) {
         this.tables = tables;
         this.goOn = goOn;
     }
 
-    /// All of them; equal ones as often as they are generated.
+    /// Returns all initial states, including duplicates.
     ///
-    /// @throws MistakeException when there is none
-    /// @throws CutException when it is not to go on
+    /// @throws MistakeException if there are none
+    /// @throws CutException if the enumeration is stopped
     List<int[]> all() {
         requireSomething();
         var combinations = combinations();
@@ -66,10 +68,9 @@ final class InitialStates {
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
                             Mistake.Site.of(tables.instance().model().type(), "setup"),
-                            "there are more than %d initial states: hosts=%d starts=%d"
+                            ("there are more than %d initial states, because %d hosts" + " have up to %d each")
                                     .formatted(Integer.MAX_VALUE, tables.hosts(), each),
-                            "Every host chooses its start by itself: let fewer choose, or among"
-                                    + " fewer.")
+                            "Reduce the number of hosts, or the number of initial" + " states per host.")
                     .asException();
         }
     }
@@ -78,25 +79,20 @@ final class InitialStates {
         if (tables.hosts() == 0 && !tables.hasShared()) {
             throw none(
                     Optional.empty(),
-                    "there is nothing that could act: the setup has no hosts and no shared"
-                            + " variables: roles="
-                            + tables.instance().setup().roles().stream()
-                                    .map(Setup.Role::name)
-                                    .toList(),
-                    "A bound that says how many hosts there are is 0.");
+                    "the setup has no hosts and no shared variables",
+                    "Check whether a bound sets the number of hosts to 0.");
         }
     }
 
-    /// That `where` leaves no initial state: the one that is false of every combination, if one is.
+    /// Returns the error for unsatisfiable `where` conditions, located at one that is always
+    /// false, if any.
     private MistakeException excluded(List<List<Move<?>>> combinations) {
         var all = combinations.stream().flatMap(each -> starts(each).stream()).toList();
         return none(
                 tables.instance().setup().excluding(all),
-                "no initial state is left: `where` is true of no combination of the hosts' starts:"
-                        + " hosts=%d combinations=%d".formatted(tables.hosts(), all.size()),
-                "The bounds leave the hosts too few starts to choose from, or `where` wants too"
-                    + " much: of two hosts of one role it is true both ways, unless it is written"
-                    + " `where(Host.class, (a, b) -> …)`.");
+                "there is no initial state: `where` rejects every combination"
+                        + " of the initial states of %d hosts (%d tried)".formatted(tables.hosts(), all.size()),
+                "Increase the bounds or weaken the condition. For two hosts of one" + " role, it must hold in both orders unless it is written" + " `where(Host.class, (a, b) -> …)`.");
     }
 
     private MistakeException none(Optional<StackTraceElement> at, String what, String usualCause) {
@@ -124,12 +120,12 @@ final class InitialStates {
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(type, "setup"),
-                                "what the starts of hosts must agree on threw %s: starts=%s message=%s"
+                                "a `where` condition threw %s for the initial states %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
                                                 starts,
-                                                thrown.getMessage()),
-                                UsualCause.of(thrown, "A start that `where` does not expect.")));
+                                                StepMistakes.detail(thrown)),
+                                UsualCause.of(thrown, "Make the condition handle every combination of" + " initial states.")));
     }
 
     /// The hosts' states with each of the values that the shared variables may have, if there are any.
@@ -200,12 +196,12 @@ final class InitialStates {
         throw new Mistake(
                         Mistake.Kind.NO_SUCH_HOST,
                         Mistake.Site.of(tables.instance().model().type(), "setup"),
-                        "an initial packet is sent to a host that does not exist: from=%s to=%s available=%s"
+                        ("%s sends an initial packet to %s, which does not exist; the" + " hosts are %s")
                                 .formatted(
                                         tables.instance().hosts().get(sender),
                                         to,
                                         tables.instance().hosts()),
-                        "Take host ids from the `Local` that the start is given.")
+                        "Take host ids from the `Local` passed to the host's initializer.")
                 .asException();
     }
 
@@ -221,9 +217,9 @@ final class InitialStates {
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
                             Mistake.Site.of(tables.instance().model().type(), "setup"),
-                            "a host has no initial state: host=%s start=%s"
-                                    .formatted(tables.instance().hosts().get(host), start),
-                            "Start it with `at -> Outcome.to(…)`.")
+                            "%s has no initial state, because its initializer returned %s"
+                                    .formatted(tables.instance().hosts().get(host), StepMistakes.describe(start)),
+                            "Return a state, as in `at -> Outcome.to(…)`.")
                     .asException();
         }
         return List.copyOf(moves);
@@ -233,16 +229,16 @@ final class InitialStates {
         return tables.ask(
                 role.state(),
                 "start",
-                () -> Objects.requireNonNull(role.start().apply(at), "the start is null"),
+                () -> Objects.requireNonNull(role.start().apply(at), "the initializer returned null"),
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(tables.instance().model().type(), "setup"),
-                                "the start of a host threw %s: host=%s message=%s"
+                                "the initializer threw %s for %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
                                                 at.self(),
-                                                thrown.getMessage()),
-                                UsualCause.of(thrown, "The setup does not fit these bounds.")));
+                                                StepMistakes.detail(thrown)),
+                                UsualCause.of(thrown, "Check that the setup supports these bounds.")));
     }
 }

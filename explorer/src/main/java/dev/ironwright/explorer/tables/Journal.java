@@ -9,15 +9,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The journal of the tables: everything that gave a value its id, in order, so that a resumed
-/// search gets the same ids.
+/// Logs every computation that assigns value ids, so that a resumed search can rebuild
+/// identical transition tables.
 ///
-/// Ids are private to a run. Who asks the model the same questions in the same order gets the same
-/// ids, so a journal of the questions saves them. With each stands what came out, as words of the
-/// values, so that a model that answers differently is noticed. Callers hold the lock of the tables.
+/// Ids depend on evaluation order, so replaying the log reproduces them. Each entry includes
+/// hashes of its results, which detect changes to the model. The caller must hold the lock on
+/// the tables.
 public final class Journal {
 
-    /// The kinds of entry. Checkpoints store the ordinals, so add new kinds at the end.
+    /// The kinds of computation recorded in the checkpoint journal. Ordinals are stored on
+    /// disk, so add new kinds at the end.
     enum Question {
         /// The initial states.
         INITIAL,
@@ -35,9 +36,9 @@ public final class Journal {
         SENT,
         /// The ghost variables after an event.
         GHOST,
-        /// What an inbox shows of a channel's content.
+        /// The filtered view of a channel's content.
         SEEN,
-        /// An inbox from what it shows of one channel more.
+        /// An inbox extended by the view of one more channel.
         FOLDED,
         /// The image of a slot under a renaming.
         IMAGE_SLOT,
@@ -45,7 +46,7 @@ public final class Journal {
         IMAGE,
         /// The image of a message under a renaming.
         IMAGE_MESSAGE,
-        /// Whether what was reached is like its images.
+        /// A symmetry check of the reached cells.
         LIKENESS,
         /// The row of the states of two hosts that act together.
         PAIR,
@@ -61,19 +62,19 @@ public final class Journal {
         HOSTS
     }
 
-    /// A question, and what came out.
+    /// One journaled computation, with its arguments and result hashes.
     ///
-    /// @param answers a word for each cell that was asked, then one for the result
+    /// @param answers a hash for each action evaluated, then one for the overall result
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
     record Entry(Question question, int tick, int a, int b, int c, ImmutableLongArray answers) {
 
-        /// How many words it takes.
+        /// Returns the encoded length in words.
         int length() {
             return (tick == Ticks.ANY ? 2 : 3) + answers.length();
         }
     }
 
-    /// Records entries for one clock value.
+    /// Appends journal entries for the actions that read one particular clock value.
     @FunctionalInterface
     interface Recorder {
         void found(Question question, int a, int b, int c, long result);
@@ -97,39 +98,36 @@ public final class Journal {
     private boolean on;
     private boolean whole;
 
-    /// Begins to write down what is found out.
+    /// Starts recording.
     public void begin() {
         on = true;
     }
 
-    /// True when what is found out is written down.
     boolean isOn() {
         return on;
     }
 
-    /// Takes in a renaming whose images it tells; gives its place among all.
+    /// Registers a permutation, and returns its index for journal entries.
     int take(Images images) {
         renamings.add(images);
         return renamings.size() - 1;
     }
 
-    /// The renaming at a place.
     Images renaming(int place) {
         return renamings.get(place);
     }
 
-    /// Takes in how it is asked whether what was reached is like its images.
+    /// Sets the symmetry check to run on replay.
     void takeLikeness(Runnable asking) {
         likeness = asking;
     }
 
-    /// Asks whether what was reached is like its images.
     void askLikeness() {
         likeness.run();
     }
 
-    /// Asks a question as a whole: what is found out on the way is not told, since whoever asks again
-    /// finds it out in the same order.
+    /// Records a computation as one entry. Nested computations are omitted, because replay
+    /// repeats them in the same order.
     void asWhole(Question question, Runnable asking) {
         whole = true;
         try {
@@ -140,7 +138,7 @@ public final class Journal {
         found(question, 0, 0, 0, answered);
     }
 
-    /// A cell was asked on the way to what [#found] tells next.
+    /// Adds a cell's result hash to the next entry.
     void asked(LocalCell cell, long answer) {
         if (on) {
             if (answered == 0) {
@@ -151,12 +149,12 @@ public final class Journal {
         }
     }
 
-    /// Says that what was asked was told before, as a part of something else.
+    /// Discards the pending result hashes, which an earlier entry already contains.
     void skip() {
         answered = 0;
     }
 
-    /// The cells that were asked last.
+    /// Returns the cells of the most recent entry.
     List<LocalCell> cells() {
         return cells;
     }
@@ -168,10 +166,9 @@ public final class Journal {
         answers[answered++] = word;
     }
 
-    /// Something was found out.
+    /// Appends an entry. `a`, `b` and `c` are its arguments, such as a host index.
     ///
-    /// @param a what it is about, such as the place of a host; so are the others
-    /// @param result a word for what came out
+    /// @param result a hash of the result
     void found(Question question, int a, int b, int c, long result) {
         append(question, Ticks.ANY, a, b, c, result);
     }
@@ -211,7 +208,7 @@ public final class Journal {
         }
     }
 
-    /// Gives what was written down since it was asked last.
+    /// Removes and returns the entries recorded since the last call.
     public ImmutableLongArray drain() {
         var all = ImmutableLongArray.copyOf(Arrays.copyOf(words, size));
         size = 0;
@@ -219,7 +216,7 @@ public final class Journal {
         return all;
     }
 
-    /// The entry at a place of what was drained.
+    /// Decodes the entry at an offset in drained data.
     static Entry entry(ImmutableLongArray drained, int at) {
         long head = drained.get(at);
         long rest = drained.get(at + 1);

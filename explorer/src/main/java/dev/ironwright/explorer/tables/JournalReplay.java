@@ -10,7 +10,8 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.NoSuchElementException;
 
-/// Fills tables again from a [Journal], and notices where the model answers differently.
+/// Rebuilds the transition tables from a checkpoint's [Journal], and detects results that
+/// changed since it was written.
 final class JournalReplay {
 
     private final Tables tables;
@@ -25,9 +26,9 @@ final class JournalReplay {
         this.transitions = transitions;
     }
 
-    /// Callers hold the lock of the tables, in which nothing was found out before.
+    /// Replays a journal into empty tables. The caller must hold the lock on the tables.
     ///
-    /// @throws CheckpointException when the model answers differently
+    /// @throws CheckpointException if a result differs
     void tell(ImmutableLongArray journal) {
         tables.journal().begin();
         int at = 0;
@@ -78,21 +79,21 @@ final class JournalReplay {
 
     private String difference(Entry entry, ImmutableLongArray found) {
         return switch (entry.question()) {
-            case INITIAL -> "another initial state, or another order of them";
-            case SENT -> "another network";
-            case GHOST -> "the ghost variables after a step: ghost=" + ghosts.value(entry.a());
-            case SEEN, FOLDED -> "what an inbox reads: action=" + rows.inboxAction(entry);
-            case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE -> "what is interchangeable";
+            case INITIAL -> "the initial states or their order differ";
+            case SENT -> "the network differs";
+            case GHOST -> "a step has a different effect on the ghost variables " + ghosts.value(entry.a());
+            case SEEN, FOLDED -> "the inbox filter differs in the action " + rows.inboxAction(entry);
+            case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE -> "the declared symmetry differs";
             case ENVIRONMENT, CHANNEL_FAULTS -> "the faults or clocks differ";
             case CRASH ->
-                    "a crash has a different result: host="
+                    "a crash has a different result for "
                             + tables.instance().hosts().get(entry.a());
             case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, HOST_STATES, HOSTS, LIKENESS ->
                     cell(entry, found);
         };
     }
 
-    /// The first cell that answers differently.
+    /// Describes the first cell whose result differs.
     private String cell(Entry entry, ImmutableLongArray found) {
         var cells = tables.journal().cells();
         var expected = entry.answers();
@@ -101,14 +102,14 @@ final class JournalReplay {
                 return words(cells.get(i));
             }
         }
-        return "other actions, or another order of them";
+        return "the actions or their order differ";
     }
 
     private String words(LocalCell cell) {
         var instance = tables.instance();
         var labels = new Labels(instance.bounds().getClass());
         int host = cell.key().host();
-        return "another answer: action=%s host=%s state=%s"
+        return "the action %s has a different result for %s in the state %s"
                 .formatted(
                         labels.of(cell.action().action()),
                         host < 0 ? "shared" : instance.hosts().get(host),

@@ -16,17 +16,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// All rows by their dense ids, whatever they are found by.
+/// Stores all transition-table rows by id, and evicts rows that are not reused.
 ///
-/// Where a part of the state is another one in nearly every state, so are the rows about it. Those that
-/// were not met again are then forgotten with their cells, all but what they count for, and built anew
-/// when they are asked for after all.
+/// If a state component differs in almost every state, caching its transitions only wastes
+/// memory. An evicted row retains its id and coverage data, and is rebuilt on demand.
 final class RowList {
 
-    /// So many rows are kept before any is forgotten.
+    /// The number of new rows between eviction passes.
     static final int MANY = 1 << 14;
 
-    /// Rows are forgotten where no more than one of so many was met again.
+    /// Eviction happens only if at most one in this many recent rows was reused.
     private static final int FEW = 8;
 
     private final Cells cells;
@@ -40,17 +39,17 @@ final class RowList {
     /// The cells of each row, kept only if they are evaluated again on every lookup.
     private final @Nullable Map<Integer, List<LocalCell>> repeated;
 
-    /// A row that was put lately, and what it is found by.
+    /// A recently added transition-table row and its map key, kept as a candidate for eviction.
     private record Recent(Row row, List<LocalCell> cells, RowMap map, int a, int b) {}
 
-    /// @param many how many rows are kept before any is forgotten
+    /// @param many the number of new rows between eviction passes
     RowList(Cells cells, int many) {
         this.cells = cells;
         this.many = many;
         repeated = cells.areCached() ? null : new ConcurrentHashMap<>();
     }
 
-    /// The row of these ids in a map, when it is there.
+    /// Returns the row for these ids, or null if it is absent or evicted.
     @Nullable Row found(RowMap map, int a, int b) {
         var row = map.get(a, b);
         if (row == null) {
@@ -99,7 +98,7 @@ final class RowList {
         return row;
     }
 
-    @SuppressWarnings("NullAway") // who finds no row here builds it
+    @SuppressWarnings("NullAway") // null marks an evicted row
     private void forgetWhatWasNotMet() {
         long met = recent.stream().filter(each -> each.row.wasMet()).count();
         if (FEW * met <= recent.size()) {
@@ -117,7 +116,6 @@ final class RowList {
         recent.clear();
     }
 
-    /// True when a row was there and is no longer.
     boolean isForgotten(int id) {
         return rows[id] == null;
     }
@@ -126,7 +124,7 @@ final class RowList {
         return count;
     }
 
-    /// What each use of a row counts for.
+    /// Returns the coverage that each use of a row contributes.
     RowUse use(int id) {
         var row = rows[id];
         return row == null ? forgotten[id] : row.use();

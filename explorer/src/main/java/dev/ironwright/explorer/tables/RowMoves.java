@@ -3,15 +3,16 @@ package dev.ironwright.explorer.tables;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 
-/// Adds the moves of cells to a row, each with the ids that it writes.
+/// Converts cached action outcomes into the transitions of a [Row], computing the ids written
+/// and the fingerprint delta of each.
 record RowMoves(Tables tables, Cells cells) {
 
-    /// What a row's transitions leave.
+    /// The inputs shared by all outcomes of one action evaluation.
     ///
     /// @param state the id of the host's state, or -1
-    /// @param rest the channel's next content, or -1
-    /// @param shared the id of the shared variables where they are read, or -1
-    /// @param change what the channel's change does to the fingerprint
+    /// @param rest the channel's content after delivery, or -1
+    /// @param shared the id of the shared variables if they are read, or -1
+    /// @param change the fingerprint delta of the delivery
     record From(int state, int rest, int shared, long change) {}
 
     void add(Row.Builder row, From from, LocalCell cell) {

@@ -3,9 +3,8 @@ package dev.ironwright.explorer.tables;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowMap;
 
-/// Builds [Rows] again: those that a journal tells of, and those that were forgotten.
-///
-/// Callers hold the lock of the tables.
+/// Rebuilds transition-table rows when a checkpoint is resumed, or after they were evicted. The
+/// caller must hold the lock on the tables.
 final class RowRebuilder {
 
     private final Tables tables;
@@ -18,7 +17,7 @@ final class RowRebuilder {
         this.list = list;
     }
 
-    /// Finds out again what a journal tells of rows and inboxes.
+    /// Replays a journal entry for a row or an inbox.
     void ask(Journal.Entry entry) {
         int a = entry.a();
         int b = entry.b();
@@ -39,11 +38,11 @@ final class RowRebuilder {
             case CHANNEL_FAULTS ->
                     tables.rowTable().environment().buildDisturbed(tables.channelAt(a), b, c);
             case INITIAL, SENT, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, LIKENESS ->
-                    throw new IllegalArgumentException("no row: " + entry);
+                    throw new IllegalArgumentException("expected a journal entry for a table row, but found " + entry.question());
         }
     }
 
-    /// Builds what was forgotten.
+    /// Rebuilds the evicted rows.
     void recall() {
         for (int host = 0; host < tables.hosts(); host++) {
             int self = host;
@@ -66,7 +65,7 @@ final class RowRebuilder {
         }
     }
 
-    /// Builds a row from what it is found by.
+    /// Builds the transition-table row for a pair of value ids.
     @FunctionalInterface
     private interface Building {
         Row build(int a, int b);

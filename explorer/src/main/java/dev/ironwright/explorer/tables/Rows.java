@@ -23,11 +23,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The rows, found by the ids that they are about and filled from the cells when first asked for.
+/// Looks up the transitions of a model's actions by the ids of their inputs, building each
+/// [Row] on first use.
 ///
-/// Seven kinds, by what their actions read: a host's state; a host's state and a channel to it; a
-/// host's state and an inbox; the states of two hosts; a host's state and the shared variables; the shared
-/// variables alone; the shared variables and the states of all hosts of a role.
+/// There are seven kinds of input: a host state alone, or with an incoming channel, an inbox,
+/// another host's state or the shared variables; and the shared variables alone, or with the
+/// states of all hosts of a role.
 final class Rows {
 
     private final Tables tables;
@@ -49,8 +50,8 @@ final class Rows {
     private final RowList list;
     private final int tick;
 
-    /// @param tick what clocks show when the actions are taken, or [Ticks#ANY] for those that read none
-    /// @param hostsReaders the actions that look at hosts
+    /// @param tick the clock value that the actions read, or [Ticks#ANY]
+    /// @param hostsReaders the readers of the `ReadHosts` actions
     Rows(Tables tables, Cells cells, RowList list, int tick, List<HostsReader> hostsReaders) {
         this.tables = tables;
         this.cells = cells;
@@ -86,7 +87,6 @@ final class Rows {
         return instance.actions().get(index).action();
     }
 
-    /// What happens to packets.
     Deliveries deliveries() {
         return deliveries;
     }
@@ -126,12 +126,12 @@ final class Rows {
         return n;
     }
 
-    /// What clocks show when these are found, or [Ticks#ANY].
+    /// Returns the clock value that these actions read, or [Ticks#ANY].
     int tick() {
         return tick;
     }
 
-    /// Where the rows of [#of] are found, in the same order.
+    /// Returns the sources of the rows of [#of], in the same order.
     List<RowSource> sources() {
         var all = new ArrayList<RowSource>();
         for (int host : ownHosts) {
@@ -230,8 +230,8 @@ final class Rows {
         return tick == Ticks.ANY ? channel.rows() : channel.rows(tick);
     }
 
-    // Whoever waited for the lock looks again: a row that is built twice would use up ids of
-    // events, which a journal tells.
+    // Checks again under the lock, because building a row twice would consume event ids that
+    // the journal depends on.
 
     Row buildOwn(int host, int state) {
         synchronized (tables) {
@@ -363,7 +363,7 @@ final class Rows {
         return tables.hasGhost() ? builder.observed() : builder;
     }
 
-    /// Writes down that a row was built, unless it was before.
+    /// Journals a new row, unless it was rebuilt after eviction.
     Row told(Question question, int a, int b, int c, Row row) {
         if (row.again) {
             tables.journal().skip();

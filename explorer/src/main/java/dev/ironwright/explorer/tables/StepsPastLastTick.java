@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.rows.Row;
@@ -16,7 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What hosts would do if clocks went on after their last tick, for as long again.
+/// Distinguishes real deadlocks from states that are blocked only by the clock bound, by
+/// checking whether an action would become enabled if the bound were doubled.
 final class StepsPastLastTick {
 
     private final Tables tables;
@@ -41,11 +43,11 @@ final class StepsPastLastTick {
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(type, "setup"),
-                                "clocks cannot go on after their last tick: " + thrown,
-                                "Something that depends on how far they go."));
+                                "evaluating the model beyond its last clock tick threw " + thrown.getClass().getSimpleName() + StepMistakes.detail(thrown),
+                                "Deadlock detection tries later ticks. Remove code" + " that depends on the clock bound."));
     }
 
-    /// What a step throws at a later tick says nothing: the model was not written for it.
+    /// Ignores errors at later ticks, for which the model was not written.
     private boolean wake(GlobalState state, int last) {
         var now = state.environment().orElseThrow();
         int end = 2 * last + 1;

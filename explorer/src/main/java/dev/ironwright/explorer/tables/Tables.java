@@ -36,13 +36,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// The slots of a state, the ids in them, and the rows that say what can happen.
+/// The transition tables of a model: they encode states as vectors of interned value ids, and
+/// cache the transitions for each combination of action inputs as a [Row].
 ///
-/// A state is an `int[]` of [#width] ids. The slots of hosts come first, then one for the shared
-/// and one for the ghost variables (0 when there are none), then one for the environment where
-/// there are faults or clocks, then one for each channel that ever carried a packet, in the order of
-/// their first use; an unused channel's slot holds 0, the empty content. Reads take no lock; what is
-/// not in a table yet is found out under the lock of this object.
+/// A state is an `int[]` of [#width] *slots*: one per host, one each for the shared and ghost
+/// variables (0 if absent), one for the environment if there are faults or clocks, and one per
+/// channel in order of first use. An empty or unused channel has id 0.
+///
+/// Cache hits take no lock. Missing entries are computed while synchronized on this object.
 public final class Tables {
 
     private final Instance instance;
@@ -68,7 +69,7 @@ public final class Tables {
         this(instance, List.of());
     }
 
-    /// Tables for a search that begins in these states instead of the initial ones.
+    /// Creates tables for a search from the given states instead of the initial states.
     public Tables(Instance instance, List<GlobalState> starts) {
         this(instance, starts, Optional.empty(), Optimizations.ON, Transitions::new);
     }
@@ -77,7 +78,7 @@ public final class Tables {
         this(instance, List.of(), Optional.empty(), mode, Transitions::new);
     }
 
-    /// Tables for a search that goes on from the end of an execution.
+    /// Creates tables for a search that continues from the end of a trace.
     public static Tables after(Instance instance, Trace execution) {
         return after(instance, execution, Optimizations.ON);
     }
@@ -87,7 +88,7 @@ public final class Tables {
         return new Tables(instance, last, Optional.of(execution), mode, Transitions::new);
     }
 
-    /// @param transitions tell the fingerprints of states
+    /// @param transitions creates the object that computes successors and fingerprints
     Tables(
             Instance instance,
             List<GlobalState> starts,
@@ -123,24 +124,24 @@ public final class Tables {
         return rows.receives(host, message);
     }
 
-    /// The execution at whose end a search begins, when it does.
+    /// Returns the trace from whose end the search starts, if any.
     public Optional<Trace> leadIn() {
         return leadIn;
     }
 
-    /// True when a search begins in other states than the initial ones.
+    /// Returns true if the search does not start from the model's initial states.
     public boolean beginsElsewhere() {
         return !starts.isEmpty();
     }
 
-    /// What was found out, in order.
+    /// Returns the journal of id assignments.
     public Journal journal() {
         return journal;
     }
 
-    /// Gives every value the id that it had when this was written down.
+    /// Replays a saved journal, restoring the id of every value.
     ///
-    /// @throws dev.ironwright.explorer.CheckpointException when the model answers differently
+    /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
     public void retell(ImmutableLongArray written) {
         synchronized (this) {
             new JournalReplay(this, rows, ghosts, transitions).tell(written);
@@ -159,7 +160,7 @@ public final class Tables {
         return locals.get(host);
     }
 
-    /// The length of a state's vector, whatever channels will appear.
+    /// Returns the length of a state vector, with room for all possible channels.
     public int width() {
         return firstChannel + hosts * hosts;
     }
@@ -181,7 +182,7 @@ public final class Tables {
         return hosts + 1;
     }
 
-    /// The slot of the environment, where [#hasEnvironment].
+    /// Returns the slot of the environment. Valid only if [#hasEnvironment] is true.
     public int environmentSlot() {
         return hosts + 2;
     }
@@ -191,12 +192,12 @@ public final class Tables {
         return firstChannel;
     }
 
-    /// True when something may happen that no host does: then a slot holds what has happened and may.
+    /// Returns true if the model has faults or clocks.
     public boolean hasEnvironment() {
         return environments != null;
     }
 
-    /// The environment behind an id.
+    /// Returns the environment with the given id.
     public Environment environment(int id) {
         return environments == null ? Environments.calm(instance) : environments.value(id);
     }
@@ -210,8 +211,8 @@ public final class Tables {
         return channels.all();
     }
 
-    /// How often a channel carried a type of message for the first time: who keeps a list by channel
-    /// and type makes it anew when this has grown.
+    /// Returns the number of distinct pairs of channel and message type used so far. Caches
+    /// keyed by these pairs use it as a version number.
     public int kinds() {
         return channels.kinds();
     }
@@ -237,21 +238,21 @@ public final class Tables {
         return shared;
     }
 
-    /// The state of a host behind an id.
+    /// Returns the host state with the given id.
     public Object state(int host, int id) {
         synchronized (this) {
             return states.get(host).value(id);
         }
     }
 
-    /// The shared variables behind an id.
+    /// Returns the shared variables with the given id.
     public Object shared(int id) {
         synchronized (this) {
             return shared.value(id);
         }
     }
 
-    /// The ghost variables behind an id.
+    /// Returns the ghost variables with the given id.
     public Object ghost(int id) {
         return ghosts.value(id);
     }
@@ -268,7 +269,8 @@ public final class Tables {
         return instance.setup().ghost().isPresent();
     }
 
-    /// The number of cells; may lag behind while another thread fills the tables.
+    /// Returns the number of cached action evaluations, which may lag behind concurrent
+    /// updates.
     public int cells() {
         return cells.size();
     }
@@ -280,7 +282,7 @@ public final class Tables {
         }
     }
 
-    /// What a state counts for that has the row with this id.
+    /// Returns the coverage that each use of a row contributes.
     public RowUse useOfRow(int id) {
         synchronized (this) {
             return rows.use(id);
@@ -299,7 +301,7 @@ public final class Tables {
         return ghosts;
     }
 
-    /// Every cell, as values.
+    /// Returns every action evaluation as model values.
     public List<Cell> cellValues() {
         synchronized (this) {
             rows.recall();
@@ -307,18 +309,19 @@ public final class Tables {
         }
     }
 
-    /// Runs the latest cells a second time.
+    /// Repeats the latest action evaluations.
     ///
-    /// @throws MistakeException when a step answers differently
+    /// @throws MistakeException if a result differs
     public void verify() {
         synchronized (this) {
             cells.verify();
         }
     }
 
-    /// Runs code of the model that is no step, such as a claim, under the watch of [#hanging].
+    /// Runs model code other than an action, such as a claim, subject to the timeout of
+    /// [#hanging].
     ///
-    /// @param mistaken the mistake that it is to have thrown this
+    /// @param mistaken converts an exception into a model error
     public <T> T ask(
             Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         synchronized (this) {
@@ -326,17 +329,17 @@ public final class Tables {
         }
     }
 
-    /// The mistake in what the search threw, when code of the model had a part in it.
+    /// Converts an exception into a model error, if model code appears in its stack trace.
     public Optional<Mistake> stray(Throwable thrown) {
         return steps.stray(thrown);
     }
 
-    /// The mistake of a step that has been running for longer than this.
+    /// Returns an error if the current call into model code has exceeded the given time.
     public Optional<Mistake> hanging(long nanos) {
         return steps.hanging(nanos);
     }
 
-    /// Why an action was skipped.
+    /// Returns the text of the `skip` reason with the given id.
     public String reason(int id) {
         synchronized (this) {
             return cells.reason(id);
@@ -348,25 +351,26 @@ public final class Tables {
         return rows.atMost();
     }
 
-    /// The rows that say what can happen in a state, always in the same order.
+    /// Fills `into` with the rows of a state, in a deterministic order.
     ///
-    /// @return how many there are
-    /// @throws MistakeException when a step of the model fails
+    /// @return the number of rows
+    /// @throws MistakeException if an action fails
     public int rowsOf(int[] state, Row[] into) {
         return rows.of(state, into);
     }
 
-    /// Where the rows of [#rowsOf] are found, in the same order, for the channels that there are.
+    /// Returns the sources of the rows of [#rowsOf] for the current channels, in the same
+    /// order.
     public List<RowSource> rowSources() {
         synchronized (this) {
             return rows.sources();
         }
     }
 
-    /// True when nothing happens in a state because its clocks have shown their last tick: some host
-    /// would take a step if they went on.
+    /// Returns true if a state is blocked only by the clock bound, so that a later tick would
+    /// enable an action.
     ///
-    /// @param state one in which nothing is enabled
+    /// @param state a state without enabled actions
     public boolean waitsForClocks(int[] state) {
         return stepsPastLastTick.wake(state);
     }
@@ -376,7 +380,8 @@ public final class Tables {
         return transitions.change(state, row, transition);
     }
 
-    /// The part of it that depends on slots which the row does not read.
+    /// Returns the part of the fingerprint delta that depends on slots outside the row's
+    /// inputs.
     public long changeBeyond(int[] state, Row row, int transition) {
         return transitions.changeBeyond(state, row, transition);
     }
@@ -391,14 +396,14 @@ public final class Tables {
         return transitions.fingerprint(state);
     }
 
-    /// The initial states, in a fixed order; equal ones as often as they are generated.
+    /// Returns the initial states in a deterministic order, including duplicates.
     public List<int[]> initial() {
         return initial(() -> true);
     }
 
-    /// The same, unless it is not to go on.
+    /// Like [#initial()], but can be stopped.
     ///
-    /// @throws CutException when it is not to
+    /// @throws CutException if `goOn` returns false
     public List<int[]> initial(BooleanSupplier goOn) {
         synchronized (this) {
             var values = new Values(this);

@@ -5,7 +5,8 @@ import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Journal.Question;
 
-/// Applies transitions to states, as ids and as fingerprints.
+/// Applies cached transitions to state vectors, and computes successor fingerprints
+/// incrementally.
 class Transitions {
 
     private final Tables tables;
@@ -23,7 +24,8 @@ class Transitions {
         return row.delta[transition] + changeBeyond(state, row, transition);
     }
 
-    /// The part of it that depends on slots which the row does not read.
+    /// Returns the part of the fingerprint delta that depends on slots outside the row's
+    /// inputs.
     long changeBeyond(int[] state, Row row, int transition) {
         var code = row.code;
         int first = row.start[transition] + Row.SENDS + 1;
@@ -45,7 +47,7 @@ class Transitions {
                 : change;
     }
 
-    /// The content of the channel that was read, when a packet was taken from it.
+    /// Returns the content of the input channel after the delivery.
     private static int taken(int[] state, Row row, int transition) {
         int rest = row.code[row.start[transition] + Row.CHANNEL];
         return rest < 0 ? state[row.channel] : rest;

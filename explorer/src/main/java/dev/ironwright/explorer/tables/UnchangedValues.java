@@ -14,20 +14,20 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Notices states, messages and variables that a step has changed although they are values. Callers hold the
-/// lock of the tables.
+/// Detects actions that mutate their input states, messages or shared variables, by hashing
+/// those values again. The caller must hold the lock on the tables.
 final class UnchangedValues {
 
     private final Tables tables;
 
-    /// What was found unchanged already, by slot and id.
+    /// The slots and ids already checked.
     private final Set<Long> known = new HashSet<>();
 
     UnchangedValues(Tables tables) {
         this.tables = tables;
     }
 
-    /// True while all that a step was given still hashes as it did when it was interned.
+    /// Returns true if all inputs of a cell still have their original hashes.
     boolean of(LocalCell cell) {
         var key = cell.key();
         int read = (int) key.read();

@@ -15,10 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Converts states between vectors of ids and values.
+/// Converts between the search's state vectors of interned ids and [GlobalState] objects.
 public final class Values {
 
-    /// A fixed order, even of messages that are written alike.
+    /// A deterministic order, even for packets with the same string form.
     private static final Comparator<Packet<?>> AS_WRITTEN =
             Comparator.<Packet<?>, String>comparing(Packet::toString)
                     .thenComparingLong(packet -> StableHash.of(packet.message()));
@@ -29,7 +29,7 @@ public final class Values {
         this.tables = tables;
     }
 
-    /// The state behind a vector of ids.
+    /// Decodes a state vector.
     public GlobalState of(int[] state) {
         var hosts = new ArrayList<At<?>>();
         for (int host = 0; host < tables.hosts(); host++) {
@@ -50,8 +50,8 @@ public final class Values {
                         : Optional.empty());
     }
 
-    /// The packets in the network: by source and destination, then as the network orders them or,
-    /// where it does not, by how they are written.
+    /// Returns the packets in flight, sorted by source and destination, then by send order on
+    /// an ordered network or by string form otherwise.
     private List<Packet<?>> packets(int[] state) {
         synchronized (tables) {
             var all = new ArrayList<Packet<?>>();
@@ -69,9 +69,9 @@ public final class Values {
         }
     }
 
-    /// The vector of a state that is given as values.
+    /// Encodes a state as a vector.
     ///
-    /// @throws IllegalArgumentException when it is not a state of this system
+    /// @throws IllegalArgumentException if the state does not belong to this instance
     public int[] idsOf(GlobalState state) {
         check(state);
         synchronized (tables) {
@@ -109,14 +109,14 @@ public final class Values {
             var value = state.hosts().get(host).state();
             if (!role.isInstance(value)) {
                 throw new IllegalArgumentException(
-                        "a host has the state of another role: host=%s state=%s wanted=%s"
+                        "%s has the state %s, but its role requires a %s"
                                 .formatted(hosts.get(host), value, role.getSimpleName()));
             }
         }
         for (var packet : state.network()) {
             if (!hosts.contains(packet.source()) || !hosts.contains(packet.destination())) {
                 throw new IllegalArgumentException(
-                        "a packet is from and to a host: packet=%s available=%s"
+                        "the packet %s has an unknown source or destination; the hosts are %s"
                                 .formatted(packet, hosts));
             }
         }
@@ -125,7 +125,7 @@ public final class Values {
     private static void require(String what, Object found, Object wanted) {
         if (!found.equals(wanted)) {
             throw new IllegalArgumentException(
-                    "a state is of another system: %s=%s wanted=%s".formatted(what, found, wanted));
+                    ("the state belongs to a different model instance: '%s' is %s, but" + " should be %s").formatted(what, found, wanted));
         }
     }
 }

@@ -1,7 +1,8 @@
-/// The local transition tables: what each step answered, by ids, and how ids combine to states.
+/// The transition tables, which cache the result of each action for each distinct input, so
+/// that the search rarely runs model code.
 ///
-/// A state of the system is a vector of ids, one for each slot: a host's state, the shared and the
-/// ghost variables, and one for each pair of hosts between which packets lie. Start at [Tables].
+/// A global state is a vector of interned ids for the host states, shared and ghost variables,
+/// and network channels. Start at [Tables].
 @NullMarked
 package dev.ironwright.explorer.tables;
 

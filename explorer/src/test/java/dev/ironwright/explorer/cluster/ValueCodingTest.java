@@ -20,7 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// That another process reads what was written, or that it is said why not.
+/// Tests that model values survive serialization between processes, and that unsupported values
+/// are reported.
 class ValueCodingTest {
 
     private final ValueCoding coding =

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What may happen that no host does, as far as the budgets reach; drops of lossy networks apart.
+/// The reference semantics of faults and clocks within their budgets. Drops on lossy networks
+/// are handled separately.
 record Accidents(Instance instance) {
 
     List<Next> after(State state) {

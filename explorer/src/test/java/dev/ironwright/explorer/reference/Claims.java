@@ -39,10 +39,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the claims say of a state or a step: each is asked about every tuple.
+/// Evaluates claims for the reference model checker by enumerating all argument tuples.
 ///
-/// In a step invariant everything but a [Change] is of the state after the step. Answers are memoized: a
-/// claim is a function of the values that it ranges over, and many states agree in those.
+/// In a step invariant, every component except a [Change] refers to the state after the step.
+/// Results are memoized by their inputs.
 public final class Claims {
 
     private final Instance instance;

@@ -5,7 +5,7 @@ import dev.ironwright.protocols.Inbox;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Throws that are a pure function of a seed and a question: ask again, and it falls the same.
+/// Deterministic pseudo-random choices: the same seed and key always give the same result.
 record Dice(long seed) {
 
     /// Dice for this question, which is what its parts print.

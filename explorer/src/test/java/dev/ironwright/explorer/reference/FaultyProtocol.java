@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/// A protocol without sense in which everything goes wrong that can: see [FaultyProtocols].
+/// A pseudo-random protocol for testing all kinds of fault; see [FaultyProtocols].
 ///
-/// Smaller than [RandomProtocol], since faults multiply states; every throw depends on nothing but
-/// the seed and on what the action or claim reads.
+/// It is smaller than [RandomProtocol], because faults multiply the states. Each result depends
+/// only on the seed and the inputs.
 public final class FaultyProtocol implements Protocol<FaultyProtocol.Bounds> {
 
     /// What the dice are thrown for.

@@ -2,7 +2,8 @@ package dev.ironwright.explorer.reference;
 
 import dev.ironwright.protocols.*;
 
-/// Two roads, one with a dead end and one with a forbidden place, at lengths to choose.
+/// A test protocol with two branches of configurable length: one ends in a deadlock, the other
+/// in a violation.
 public final class Fork implements Protocol<Fork.Bounds> {
 
     /// How many states a trace has that ends there.

@@ -2,7 +2,8 @@ package dev.ironwright.explorer.reference;
 
 import dev.ironwright.protocols.*;
 
-/// Somebody sends the letters 1 and 2, and somebody reads: small enough to count by hand.
+/// A test protocol in which one host sends two messages to another, small enough to count its
+/// states manually.
 public final class Letters implements Protocol<Letters.Bounds> {
 
     /// There is nothing to vary.

@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Which steps are taken: those that no step constraint is false of.
+/// The reference implementation of step constraints, which filters out the steps that violate
+/// one.
 record Limits(Instance instance) {
 
     /// Of one step, all that a constraint may see.

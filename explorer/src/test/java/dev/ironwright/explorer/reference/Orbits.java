@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Counts classes of states by trying every permutation on every state.
+/// Counts symmetry classes by brute force, applying every permutation to every state.
 ///
-/// @param distinct classes
-/// @param generated the initial states and the steps from one state of each class
-/// @param depth levels
+/// @param distinct the number of classes
+/// @param generated the number of initial states, plus the successors of one state per class
+/// @param depth the number of levels
 public record Orbits(long distinct, long generated, int depth) {
 
     /// Counts the classes of all that an instance reaches.

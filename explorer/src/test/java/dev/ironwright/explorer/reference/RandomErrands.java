@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 
-/// A protocol without sense that ends by itself: every packet that a host sends costs it breath.
+/// A randomly generated protocol that always terminates, because each host has a budget of
+/// packets to send.
 ///
-/// So it is finite over every network without a constraint, and what it may do in any order it may
-/// do in every order.
+/// Its state space is finite on every network without a constraint, so no interleaving is
+/// pruned.
 public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
 
     /// What the dice are thrown for.

@@ -8,9 +8,10 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// A protocol without sense: what its actions do and its claims say is drawn at random.
+/// A protocol with pseudo-random actions and claims, for differential testing.
 ///
-/// [RandomProtocols] leaves some of them out. A throw depends on the seed and on what is read alone.
+/// [RandomProtocols] selects a subset of them. Each result depends only on the seed and the
+/// inputs.
 public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
 
     /// What the dice are thrown for.

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/// That the random protocols are a fair test of other explorers.
+/// Tests that the random protocols are varied enough for differential testing.
 class RandomProtocolsTest {
 
     @Test

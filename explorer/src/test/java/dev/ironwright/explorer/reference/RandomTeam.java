@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// A protocol without sense whose members and colours are interchangeable.
+/// A pseudo-random protocol with interchangeable hosts and colours, for testing symmetry
+/// reduction.
 ///
-/// What happens is drawn by dice that know which of the hosts and colours at hand are the same, and
-/// nothing of their names; unless it is crooked.
+/// Its behaviour depends only on which hosts and colours are equal, unless it is deliberately
+/// made asymmetric ("crooked").
 public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
 
     /// How many there are, and how long each goes on.

@@ -20,10 +20,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Visits every reachable state, level by level, and asks every claim about each. Start here.
+/// The reference model checker: a plain breadth-first search that evaluates every claim in
+/// every state.
 ///
-/// A level is always finished. Of all that was found the shortest trace counts; of equally long
-/// ones a broken claim before a deadlock, and then the claim whose name comes first.
+/// Each level is completed, and the shortest counterexample is reported. On a tie, violations
+/// precede deadlocks and are ordered by claim name.
 public final class ReferenceExplorer {
 
     private final Steps steps;

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// A state of the whole system: two of them are the same state when they are equal.
+/// A global state in the reference model checker, compared with `equals`.
 ///
-/// @param hosts every host with its state, in the order of the setup
-/// @param environment where nothing can go wrong, one in which nothing has
+/// @param hosts each host with its state, in setup order
+/// @param environment the fault and clock state; constant in a model without either
 public record State(
         ImmutableList<At<?>> hosts,
         Wire wire,

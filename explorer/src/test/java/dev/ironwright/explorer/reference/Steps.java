@@ -38,9 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// What can happen: the initial states, and from each state every step, once for each outcome.
-///
-/// Outcomes are memoized: an action is a function of what it reads, and many states agree in that.
+/// Computes initial states and successors for the reference model checker. Action results are
+/// memoized by their inputs.
 public final class Steps {
 
     private final Instance instance;

@@ -15,7 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The packets in the network, in the three ways a network can keep them.
+/// The reference model of packets in flight: a set, a multiset or FIFO queues, depending on the
+/// network.
 sealed interface Wire {
 
     /// A network without packets.

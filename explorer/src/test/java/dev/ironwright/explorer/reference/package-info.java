@@ -1,8 +1,7 @@
-/// What a protocol means, written to be read: slow, and obviously right.
+/// A simple, unoptimized reference model checker, with which every optimized search must agree.
 ///
-/// A [State] is a plain value. [Steps] says which states come after it, [Claims] what should be true
-/// of it, and [ReferenceExplorer] goes through all of them breadth first. Every faster way to
-/// explore must agree with this one.
+/// [State] is a plain value, [Steps] computes its successors, [Claims] evaluates properties,
+/// and [ReferenceExplorer] searches breadth-first.
 @NullMarked
 package dev.ironwright.explorer.reference;
 

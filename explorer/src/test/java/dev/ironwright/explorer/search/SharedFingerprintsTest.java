@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 
-/// That states which share a fingerprint are one to a search by fingerprint, and not to an exact one.
+/// Tests that fingerprint collisions merge states in the default search, but not in an exact
+/// search.
 class SharedFingerprintsTest {
 
     private static final int BITS = 4;

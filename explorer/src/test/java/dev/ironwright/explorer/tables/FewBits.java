@@ -7,7 +7,7 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// Tables whose fingerprints have few bits, so that states share them as they hardly ever do.
+/// Creates transition tables with truncated fingerprints, to force collisions in tests.
 public final class FewBits {
 
     private FewBits() {}

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How clients ask MicroRaft's servers: a number, then the request or its answer.
+/// The client protocol of the MicroRaft benchmark. Each request and response is a sequence
+/// number followed by a payload.
 public final class MicroRaftCode implements HostCode {
 
     @Override
@@ -36,7 +37,7 @@ public final class MicroRaftCode implements HostCode {
 
     @Override
     public Host start(HostName self, List<HostName> hosts, Map<String, String> parameters) {
-        throw new UnsupportedOperationException("its servers are started by MicroRaftServer");
+        throw new UnsupportedOperationException("start MicroRaft servers with MicroRaftServer instead");
     }
 
     @Override

@@ -30,7 +30,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// One server of a MicroRaft group that counts requests, in memory, on the thread of its transport.
+/// A MicroRaft server that replicates an in-memory counter, as a baseline for generated
+/// servers. It runs on the transport's I/O thread.
 public final class MicroRaftServer implements Transport.Listener {
 
     private static final String GROUP = "counter";
@@ -43,7 +44,7 @@ public final class MicroRaftServer implements Transport.Listener {
     private final RaftNode node;
     private final Set<HostName> connected = new HashSet<>();
 
-    /// A member of the group.
+    /// Identifies a member of the Raft group by its host name.
     private record Member(HostName host) implements RaftEndpoint {
         @Override
         public Object getId() {
@@ -145,7 +146,7 @@ public final class MicroRaftServer implements Transport.Listener {
         }
     }
 
-    /// Lets a node run where its frames come and go, so that nothing is handed over.
+    /// Runs the Raft node on the transport's I/O thread, to avoid hand-offs between threads.
     private static final class OnTransport implements RaftNodeExecutor {
 
         private final TcpTransport transport;
@@ -178,7 +179,7 @@ public final class MicroRaftServer implements Transport.Listener {
         }
     }
 
-    /// Counts requests.
+    /// The replicated state machine, which counts client requests.
     private static final class Counter implements StateMachine {
 
         private long count;

@@ -20,9 +20,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// MicroRaft's messages as bytes; it leaves that to whoever uses it.
-///
-/// Followers of a benchmark do not fall behind so far that they need a snapshot.
+/// Serializes MicroRaft's messages, which the library leaves to the application. Snapshot
+/// messages are unsupported, because followers in the benchmark never lag far enough to need
+/// them.
 final class RaftMessages {
 
     private final Object group;
@@ -82,7 +82,7 @@ final class RaftMessages {
                 begin(out, 6, it);
                 out.writeBoolean(it.isGranted());
             }
-            default -> throw new IOException("not for a benchmark: " + message);
+            default -> throw new IOException("the benchmark does not support the Raft message " + message.getClass().getSimpleName());
         }
         return bytes.toByteArray();
     }
@@ -179,7 +179,7 @@ final class RaftMessages {
                             .setTerm(term)
                             .setGranted(in.readBoolean())
                             .build();
-            default -> throw new IOException("no such message: kind=" + kind);
+            default -> throw new IOException("unknown Raft message type " + kind);
         };
     }
 
@@ -197,7 +197,7 @@ final class RaftMessages {
         return entries;
     }
 
-    /// What a new leader appends to commit what came before.
+    /// The no-op entry that a new leader appends to commit entries from earlier terms.
     enum Nothing {
         NOTHING
     }

@@ -1,4 +1,5 @@
-/// MicroRaft over the runtime's own transport, to be measured beside generated servers.
+/// Runs MicroRaft on Ironwright's network transport, as a performance baseline for generated
+/// servers.
 @NullMarked
 package dev.ironwright.benchmarks.microraft;
 

@@ -1,5 +1,7 @@
 package dev.ironwright.benchmarks.servers;
 
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.io.MoreFiles;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.Benchmark;
 import dev.ironwright.runtime.Client;
@@ -13,13 +15,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeoutException;
 
-/// Three servers as processes, and what they are asked.
+/// Three running server processes, and the workload with which they are benchmarked.
 record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload workload)
         implements AutoCloseable {
 
@@ -27,9 +29,9 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
     private static final int CLIENTS_A_CONNECTION = 64;
     private static final Duration TO_START = Duration.ofMinutes(1);
 
-    /// What can be started.
+    /// A server implementation that the benchmark can launch.
     ///
-    /// @param command starts a server when `--host NAME --config FILE` is added
+    /// @param command the command line, to which `--host NAME --config FILE` is appended
     record Program(HostCode code, List<String> command) {
 
         /// Starts the servers, and waits until they answer: three at once are enough for a machine.
@@ -84,10 +86,8 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
     @Override
     public void close() {
         servers.close();
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

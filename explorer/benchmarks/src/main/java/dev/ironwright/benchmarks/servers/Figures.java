@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// What one measurement found.
+/// The throughput, latency and CPU cost measured in one benchmark run.
 ///
-/// @param microsPerRequest processor time of all servers together; NaN when it is not known
+/// @param microsPerRequest the CPU time per request over all servers; NaN if unknown
 record Figures(
         double requestsPerSecond, double p50Millis, double p99Millis, double microsPerRequest) {
 

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// What clients notice when a server of IronRSL is killed, and how soon it is level again.
+/// Measures how long IronRSL is unavailable after its leader is killed, and how long a
+/// restarted follower takes to catch up.
 final class Outages {
 
     private static final Pattern SLOT = Pattern.compile("opsComplete=(\\d+)");
@@ -85,10 +86,11 @@ final class Outages {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new IOException("the servers did not get there in time: " + PATIENCE);
+        throw new IOException("no server reached the expected state within " + PATIENCE.toSeconds() + " s");
     }
 
-    /// Asks one thing after the other, and remembers the longest wait between two answers.
+    /// A client that sends requests sequentially, and records the longest gap between
+    /// responses.
     private static final class Asker {
 
         private final Client client;

@@ -43,7 +43,7 @@ final class Redis implements AutoCloseable {
             Thread.sleep(Duration.ofSeconds(1));
         }
         redis.close();
-        throw new IOException("redis-server does not answer: port=" + port);
+        throw new IOException("redis-server does not respond on port " + port);
     }
 
     private static final ProcessBuilder.Redirect DISCARD = ProcessBuilder.Redirect.DISCARD;
@@ -84,7 +84,7 @@ final class Redis implements AutoCloseable {
         var last = lines.strip().lines().reduce((_, line) -> line).orElse("");
         var figures = Splitter.on(',').splitToList(last.replace("\"", ""));
         if (figures.size() < 7) {
-            throw new IOException("redis-benchmark says something else: " + lines);
+            throw new IOException("cannot parse the output of redis-benchmark: " + lines);
         }
         return new Figures(
                 Double.parseDouble(figures.get(1)),

@@ -27,7 +27,7 @@ import java.util.Map;
 
 /// Measures generated servers and MicroRaft, in turn, and prints two tables in Markdown.
 ///
-/// Arguments: a folder for what is compiled, and a file for the same figures as JSON.
+/// Arguments: a folder for compiled servers, and an output file for the results as JSON.
 public final class ServerSpeed {
 
     private static final Duration WARM_UP = Duration.ofSeconds(20);
@@ -83,30 +83,30 @@ public final class ServerSpeed {
         return words;
     }
 
-    /// A measurement that may fail without ending the others.
+    /// One benchmark of the suite. Its failure does not stop the others.
     private interface Part {
         void run() throws Exception;
     }
 
     static void main(String[] arguments) throws Exception {
         var speed = new ServerSpeed(Path.of(arguments[0]));
-        speed.attempt("64 clients, beside others", speed::besideOthers);
+        speed.attempt("Comparison with MicroRaft, 64 clients", speed::besideOthers);
         speed.attempt("IronKV", speed::keyValueStore);
-        speed.attempt("much state", speed::muchState);
+        speed.attempt("Large state", speed::muchState);
         System.out.println(speed.tables());
         Files.writeString(Path.of(arguments[1]), speed.json());
     }
 
     private void attempt(String what, Part part) {
         if (System.nanoTime() - begin > LATEST.toNanos()) {
-            System.err.println("No time is left for: " + what);
+            System.err.println("Skipped because the time limit was reached: " + what);
             return;
         }
         System.err.println(what + " …");
         try {
             part.run();
         } catch (Exception e) {
-            System.err.println("This could not be measured: " + what);
+            System.err.println("Benchmark failed: " + what);
             e.printStackTrace();
         }
     }
@@ -123,7 +123,7 @@ public final class ServerSpeed {
             compare("IronRSL / MicroRaft", IN_MEMORY, MICRO_RAFT);
             compare("on disk / in memory", ON_DISK, IN_MEMORY);
             rates.put("IronRSL in memory, 1 client", memory.measure(1, AGAIN, TIME));
-            attempt("a leader that is killed", () -> killLeaders(disk));
+            attempt("Leader failover", () -> killLeaders(disk));
         }
     }
 

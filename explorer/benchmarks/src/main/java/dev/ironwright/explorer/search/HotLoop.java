@@ -21,10 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The search's own loop over a space that it knows already, so that no successor is new.
+/// A JMH benchmark of the search's inner loop on an already visited state space, so that every
+/// successor is a duplicate.
 ///
-/// An operation is one generated successor of `two-phase-commit` with five resource managers. With
-/// the allocation profiler it shows what a successor allocates.
+/// One operation is one successor of `two-phase-commit` with five resource managers. The
+/// allocation profiler shows the bytes allocated per successor.
 @State(Scope.Thread)
 @SuppressWarnings("NullAway.Init")
 public class HotLoop {
@@ -49,7 +50,7 @@ public class HotLoop {
             level = expand(level);
         }
         if (worker.generated() != GENERATED) {
-            throw new IllegalStateException("another space: generated=" + worker.generated());
+            throw new IllegalStateException("unexpected number of generated states: " + worker.generated());
         }
     }
 
@@ -83,6 +84,6 @@ public class HotLoop {
         return expand(space).size();
     }
 
-    /// Asks nothing.
+    /// A monitor that checks no claims, so that only the search is measured.
     private record Unwatched() implements DefaultMonitor {}
 }

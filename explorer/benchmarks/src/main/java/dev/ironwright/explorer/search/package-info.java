@@ -1,4 +1,5 @@
-/// The search under measurement; here because what it measures is nobody else's business.
+/// Benchmarks of the search's inner loop, placed in its package for access to package-private
+/// members.
 @NullMarked
 package dev.ironwright.explorer.search;
 

@@ -6,7 +6,8 @@ import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
 
-/// Watches the claims about states by asking about all their tuples in each state.
+/// The baseline for benchmarking incremental invariant checking: evaluates each invariant for
+/// all argument tuples in every state.
 record AskingAll(Claims claims) implements Constrained {
 
     @Override

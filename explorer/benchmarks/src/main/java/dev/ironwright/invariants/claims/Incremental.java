@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Checks the claims about states of a model twice, by remembered tuples and by asking about all tuples in
-/// each state, and prints a row of a table: how many were asked, the seconds, and the factors.
+/// Compares incremental with exhaustive invariant evaluation, and prints the evaluation counts,
+/// times and ratios as a Markdown table row.
 ///
-/// Arguments: the model, and bounds as `name=value`.
+/// Arguments: the model, then bounds as `name=value`.
 public final class Incremental {
 
     private Incremental() {}
 
-    /// What a check asked and how long it took.
+    /// The number of states, number of invariant evaluations and duration of one check.
     private record Cost(long states, long tuples, double seconds) {}
 
     public static void main(String[] arguments) {

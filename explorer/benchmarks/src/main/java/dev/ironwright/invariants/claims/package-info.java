@@ -1,4 +1,4 @@
-/// Measurements that need to see how claims are asked.
+/// Benchmarks of invariant evaluation that need access to package-private members.
 @NullMarked
 package dev.ironwright.invariants.claims;
 
