@@ -27,13 +27,15 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
         if (!leftOut.isEmpty()) {
             var each = leftOut.stream().map(LeftOut::words).collect(joining(", "));
             sentences.add(
-                    ("Pruned: %s. Claims were checked in these states, but their" + " successors were not")
+                    ("Pruned: %s. Claims were checked in these states, but their"
+                                            + " successors were not")
                                     .formatted(each)
                             + " explored.");
         }
         if (stopped > 0) {
             sentences.add(
-                    ("In %,d %s, progress stops only because the clocks reached their" + " last tick. This is not a deadlock.")
+                    ("In %,d %s, progress stops only because the clocks reached their"
+                                    + " last tick. This is not a deadlock.")
                             .formatted(stopped, stopped == 1 ? "state" : "states"));
         }
         return String.join(" ", sentences);

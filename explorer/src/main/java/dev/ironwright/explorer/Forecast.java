@@ -79,7 +79,8 @@ public record Forecast(double states, double low, double high, double share, Lis
         return growing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        ("the state space is infinite because nothing bounds %s; add a" + " guard or a Constraint")
+                        ("the state space is infinite because nothing bounds %s; add a"
+                                        + " guard or a Constraint")
                                 .formatted(String.join(" and ", growing)));
     }
 

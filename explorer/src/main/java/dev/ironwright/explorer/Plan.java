@@ -120,7 +120,8 @@ public record Plan(
         }
         if (!limits.atFirst && order != Order.BREADTH_FIRST) {
             throw new IllegalArgumentException(
-                    "--keep-going requires breadth-first search, but the search order is " + order.label());
+                    "--keep-going requires breadth-first search, but the search order is "
+                            + order.label());
         }
     }
 
@@ -133,7 +134,8 @@ public record Plan(
     private static void requireExact(Order order) {
         if (order != Order.BREADTH_FIRST) {
             throw new IllegalArgumentException(
-                    "--exact requires breadth-first search, but the search order is " + order.label());
+                    "--exact requires breadth-first search, but the search order is "
+                            + order.label());
         }
     }
 

@@ -11,14 +11,16 @@ class PlanTest {
 
     @Test
     void nonsenseIsRefusedWithTheNumber() {
-        assertRefused("workers must be >= 1: workers=0", () -> Plan.DEFAULT.withWorkers(0));
-        assertRefused("max-depth must be >= 1: max-depth=-1", () -> Plan.DEFAULT.withMaxDepth(-1));
-        assertRefused("max-states must be >= 1: max-states=0", () -> Plan.DEFAULT.withMaxStates(0));
+        assertRefused("workers must be at least 1, but is 0", () -> Plan.DEFAULT.withWorkers(0));
         assertRefused(
-                "max-time in milliseconds must be >= 1: max-time in milliseconds=0",
+                "max-depth must be at least 1, but is -1", () -> Plan.DEFAULT.withMaxDepth(-1));
+        assertRefused(
+                "max-states must be at least 1, but is 0", () -> Plan.DEFAULT.withMaxStates(0));
+        assertRefused(
+                "max-time in milliseconds must be at least 1, but is 0",
                 () -> Plan.DEFAULT.withMaxTime(Duration.ofNanos(1)));
         assertRefused(
-                "step-time in milliseconds must be >= 1: step-time in milliseconds=0",
+                "step-time in milliseconds must be at least 1, but is 0",
                 () -> Plan.DEFAULT.withStepTime(Duration.ZERO));
     }
 

@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.cluster.Cluster;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.protocols.model.Instance;

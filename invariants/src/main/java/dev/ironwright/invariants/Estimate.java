@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Shares;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.analysis.Parts;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;

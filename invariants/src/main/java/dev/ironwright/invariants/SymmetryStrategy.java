@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.invariants.estimate.UnboundedFields;

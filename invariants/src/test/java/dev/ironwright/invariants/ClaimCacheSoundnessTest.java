@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;

@@ -213,8 +213,8 @@ class ClaimMistakesTest {
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.CLAIM_THREW, mistake.kind());
         assertEquals(
-                "the ghost variables threw IllegalStateException: step=Count"
-                        + " message=three is too much",
+                "the ghost variables threw IllegalStateException on the step Count:"
+                        + " three is too much",
                 mistake.what());
         assertEquals(Forgetful.class.getName(), mistake.site().type());
         assertEquals(Optional.of(3), failed.trace().map(Trace::length));

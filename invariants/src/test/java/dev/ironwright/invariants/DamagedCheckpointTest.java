@@ -32,8 +32,9 @@ class DamagedCheckpointTest {
 
     private static final Pattern REASON =
             Pattern.compile(
-                    "a checkpoint is damaged: .*|this is no checkpoint of Ironwright: .*"
-                            + "|a checkpoint was written by another version of Ironwright: .*");
+                    "a checkpoint is damaged: .* Restore the files .*"
+                            + "|.* is not an Ironwright checkpoint manifest.*"
+                            + "|the checkpoint .* was written by another version of Ironwright .*");
 
     private final SavedSearch search = SavedSearch.over(Network.ORDERED, Identity.FINGERPRINT);
 
@@ -113,7 +114,7 @@ class DamagedCheckpointTest {
         var thrown =
                 assertThrows(CheckpointException.class, () -> other.search(saved, Origin.SAVED));
         var why = String.valueOf(thrown.getMessage());
-        assertTrue(why.contains("network was ordered, is " + network.label()), why);
+        assertTrue(why.contains("network was ordered, is now " + network.label()), why);
     }
 
     @Test
@@ -127,6 +128,6 @@ class DamagedCheckpointTest {
         var thrown =
                 assertThrows(CheckpointException.class, () -> exact.search(saved, Origin.SAVED));
         var why = String.valueOf(thrown.getMessage());
-        assertTrue(why.contains("option exact was FINGERPRINT, is EXACT"), why);
+        assertTrue(why.contains("option exact was FINGERPRINT, is now EXACT"), why);
     }
 }

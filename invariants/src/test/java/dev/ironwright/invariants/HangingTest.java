@@ -89,7 +89,7 @@ class HangingTest {
     void aStepThatDoesNotReturnIsNamed(int workers) {
         var report = Failures.report(Step.class, IMPATIENT.withWorkers(workers));
         var mistake = hanging(report);
-        assertEquals("a step does not return: seconds=1", mistake.what());
+        assertEquals("a step did not return within 1 s", mistake.what());
         assertEquals(Optional.of("Count(twice=true)"), mistake.site().action());
         assertTrue(mistake.site().state().orElseThrow().endsWith(" = Counter[n=3]"));
         assertEquals(Step.Count.class.getName(), mistake.site().type());

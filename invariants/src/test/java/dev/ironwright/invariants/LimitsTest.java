@@ -368,7 +368,9 @@ class LimitsTest {
                 assertInstanceOf(
                         Verdict.Failed.class, Agreement.check(lamps(31), Plan.DEFAULT).verdict());
         assertTrue(
-                failed.mistake().what().contains("more than 2147483647 initial states: hosts=31"),
+                failed.mistake()
+                        .what()
+                        .contains("more than 2147483647 initial states, because 31 hosts"),
                 failed.mistake()::what);
     }
 

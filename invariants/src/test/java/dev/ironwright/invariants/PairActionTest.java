@@ -128,7 +128,7 @@ class PairActionTest {
         var failed =
                 Failures.of(() -> counters(Map.of("careless", "true")), Plan.DEFAULT).mistake();
         assertEquals(Mistake.Kind.MALFORMED, failed.kind());
-        assertTrue(failed.what().contains("written=greater"), failed.what());
+        assertTrue(failed.what().contains("wrote greater"), failed.what());
     }
 
     @Test

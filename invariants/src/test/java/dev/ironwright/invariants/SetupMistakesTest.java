@@ -82,13 +82,13 @@ class SetupMistakesTest {
     @CsvSource(
             textBlock =
                     """
-                    SKIPS,           MALFORMED,    a host has no initial state: host=other0
-                    STAYS,           MALFORMED,    a host has no initial state: host=other0
-                    CHOOSES_NOTHING, MALFORMED,    a host has no initial state: host=other0
-                    IS_NULL,         STEP_THREW,   NullPointerException: host=other0
-                    THROWS,          STEP_THREW,   IllegalStateException: host=other0
-                    SENDS_NOWHERE,   NO_SUCH_HOST, from=other0 to=counter7 available=[counter0
-                    DISAGREES,       STEP_THREW,   ArithmeticException: starts=[Counter[n=0]
+                    SKIPS,           MALFORMED,    other0 has no initial state
+                    STAYS,           MALFORMED,    other0 has no initial state
+                    CHOOSES_NOTHING, MALFORMED,    other0 has no initial state
+                    IS_NULL,         STEP_THREW,   NullPointerException for other0
+                    THROWS,          STEP_THREW,   IllegalStateException for other0
+                    SENDS_NOWHERE,   NO_SUCH_HOST, 'other0 sends an initial packet to counter7, which does not exist; the hosts are [counter0'
+                    DISAGREES,       STEP_THREW,   ArithmeticException for the initial states [Counter[n=0]
                     """)
     void aStartThatIsNoneIsNamed(Start start, Mistake.Kind kind, String says) {
         var settings = Map.of("start", start.name());

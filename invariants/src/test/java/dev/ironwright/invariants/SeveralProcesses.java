@@ -4,7 +4,7 @@ import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.cluster.LevelTask;
 import dev.ironwright.explorer.cluster.Merged;
 import dev.ironwright.explorer.cluster.PartitionData;
-import dev.ironwright.explorer.search.ClusterMember;
+import dev.ironwright.explorer.internal.distributed.ClusterMember;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.protocols.model.Instance;

@@ -47,7 +47,7 @@ class StepMistakesTest {
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
         assertEquals(
-                "a step threw ArithmeticException: action=Divide(up=false) message=/ by zero",
+                "a step threw ArithmeticException in the action Divide(up=false): / by zero",
                 mistake.what());
         assertEquals(Optional.of("Divide(up=false)"), mistake.site().action());
         assertEquals(Optional.of("counter0 = Counter[n=3]"), mistake.site().state());
@@ -128,7 +128,7 @@ class StepMistakesTest {
         var mistake = Failures.of(Recurses.class).mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
         assertTrue(mistake.what().contains("StackOverflowError"), mistake::what);
-        assertTrue(mistake.usualCause().contains("calls itself"), mistake::usualCause);
+        assertTrue(mistake.usualCause().contains("recursion"), mistake::usualCause);
     }
 
     static final class BadConstants {
@@ -182,7 +182,7 @@ class StepMistakesTest {
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertEquals(Optional.of("Count"), failed.mistake().site().action());
         assertEquals(Optional.of("counter0 = Counter[n=3]"), failed.mistake().site().state());
-        assertTrue(failed.mistake().what().contains("first="), failed.mistake()::what);
+        assertTrue(failed.mistake().what().contains("first to("), failed.mistake()::what);
         assertTrue(failed.mistake().usualCause().contains("static variable"));
     }
 
@@ -205,8 +205,8 @@ class StepMistakesTest {
     void aPacketToAHostThatDoesNotExistIsNamed() {
         var failed = Failures.of(Lost.class);
         assertEquals(Mistake.Kind.NO_SUCH_HOST, failed.mistake().kind());
-        assertTrue(failed.mistake().what().contains("to=counter1"), failed.mistake()::what);
-        assertTrue(failed.mistake().what().contains("available=[counter0]"));
+        assertTrue(failed.mistake().what().contains("to counter1"), failed.mistake()::what);
+        assertTrue(failed.mistake().what().contains("the hosts are [counter0]"));
         assertEquals(Optional.of("Send"), failed.mistake().site().action());
         assertEquals(Optional.of("counter0 = Counter[n=1]"), failed.mistake().site().state());
         assertEquals(Optional.of(2), failed.trace().map(Trace::length));
@@ -230,7 +230,7 @@ class StepMistakesTest {
     void anActionThatWritesWhatItDoesNotReadIsNamed() {
         var mistake = Failures.of(Scribbles.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("action=Scribble"), mistake::what);
+        assertTrue(mistake.what().contains("action Scribble"), mistake::what);
         assertTrue(mistake.usualCause().contains("HostSharedAction"));
     }
 
@@ -252,7 +252,7 @@ class StepMistakesTest {
     void anActionOfNoHostThatSendsIsNamed() {
         var mistake = Failures.of(Shouts.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("action=Shout"), mistake::what);
+        assertTrue(mistake.what().contains("action Shout"), mistake::what);
     }
 
     static final class Filters implements Protocol<None> {

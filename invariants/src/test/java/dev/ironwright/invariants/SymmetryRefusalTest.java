@@ -201,8 +201,8 @@ class SymmetryRefusalTest {
         var failed = (Verdict.Failed) report.verdict();
         var what = failed.mistake().what();
         assertEquals(Mistake.Kind.NOT_SYMMETRIC, failed.mistake().kind(), what);
-        assertTrue(what.contains("exchanged="), what);
-        assertTrue(what.contains("one: ") && what.contains("other: "), what);
+        assertTrue(what.contains(" are swapped"), what);
+        assertTrue(what.contains("original: ") && what.contains("swapped: "), what);
     }
 
     @ParameterizedTest
@@ -213,7 +213,7 @@ class SymmetryRefusalTest {
         assertEquals(expected.verdict(), found.verdict());
         assertEquals(expected.census().distinct(), found.census().distinct());
         assertFalse(found.symmetry().reduced());
-        assertTrue(found.symmetry().why().contains("exchanged="), () -> found.symmetry().why());
+        assertTrue(found.symmetry().why().contains(" are swapped"), () -> found.symmetry().why());
     }
 
     @Test

@@ -45,8 +45,8 @@ class ValueMistakesTest {
         var failed = Failures.of(GrowsAList.class);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
-        assertTrue(mistake.what().contains("type=java.util.ArrayList"), mistake::what);
-        assertTrue(mistake.what().contains("component=Log.entries"), mistake::what);
+        assertTrue(mistake.what().contains("type java.util.ArrayList"), mistake::what);
+        assertTrue(mistake.what().contains("in Log.entries"), mistake::what);
         assertEquals(Optional.of("Append"), mistake.site().action());
         assertEquals(Optional.of("log0 = Log[entries=[0, 1]]"), mistake.site().state());
         assertTrue(mistake.usualCause().contains("List.copyOf"));
@@ -64,7 +64,7 @@ class ValueMistakesTest {
     void aStartThatCanChangeIsNamedWithItsHost() {
         var mistake = Failures.of(StartsWithAList.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
-        assertTrue(mistake.what().contains("component=Log.entries"), mistake::what);
+        assertTrue(mistake.what().contains("in Log.entries"), mistake::what);
         assertEquals(Optional.of("log0 = Log[entries=[]]"), mistake.site().state());
     }
 
@@ -89,7 +89,7 @@ class ValueMistakesTest {
     void anArrayInAMessageIsNamedWithItsComponent() {
         var mistake = Failures.of(SendsAnArray.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
-        assertTrue(mistake.what().contains("type=int[] component=Page.words"), mistake::what);
+        assertTrue(mistake.what().contains("type int[] in Page.words"), mistake::what);
         assertEquals(Optional.of("Send"), mistake.site().action());
     }
 
@@ -118,7 +118,7 @@ class ValueMistakesTest {
         var mistake = Failures.of(MakesTokens.class).mistake();
         assertEquals(Mistake.Kind.IDENTITY_EQUALS, mistake.kind());
         assertTrue(mistake.what().contains(Token.class.getName()), mistake::what);
-        assertTrue(mistake.what().contains("component=Holder.token"), mistake::what);
+        assertTrue(mistake.what().contains("in Holder.token"), mistake::what);
         assertEquals(Optional.of("Make"), mistake.site().action());
         assertTrue(mistake.usualCause().contains("record"));
     }
@@ -166,7 +166,7 @@ class ValueMistakesTest {
     void aStepThatChangesItsHostStateIsNamed() {
         var mistake = Failures.of(ChangesItsState.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
-        assertTrue(mistake.what().contains("a step changed the state"), mistake::what);
+        assertTrue(mistake.what().contains("a step modified its input"), mistake::what);
         assertEquals(Optional.of("Add"), mistake.site().action());
     }
 
@@ -193,7 +193,7 @@ class ValueMistakesTest {
     void aStepThatChangesItsPacketIsNamed() {
         var mistake = Failures.of(ChangesItsPacket.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
-        assertTrue(mistake.what().contains("a step changed"), mistake::what);
+        assertTrue(mistake.what().contains("a step modified"), mistake::what);
         assertEquals(Optional.of("Add"), mistake.site().action());
     }
 

@@ -89,15 +89,15 @@ class ResumeTest {
             delimiter = '|',
             textBlock =
                     """
-                    self.n + 1    | self.n + 2    | action=Walk host=walker0 state=Walker[n=0]
+                    self.n + 1    | self.n + 2    | Walk has a different result for walker0 in the state Walker[n=0]
                     is there      | is no more    |
                     < 1000        | < 999         |
                     < 1000        | != 3          | claim Near is violated within the saved states
                     < 1000        | != 0          | claim Near is violated within the saved states
-                    "30"          | "31"          | bound most was 30, is 31
-                    Walker.class, 2 | Walker.class, 3 | hosts was [walker0, walker1], is [walker0, walker1, walker2]
-                    new Walker(0) | new Walker(1) | another initial state
-                    Near          | Nearby        | claims was Anywhere, Near, is Anywhere, Nearby
+                    "30"          | "31"          | bound most was 30, is now 31
+                    Walker.class, 2 | Walker.class, 3 | hosts was [walker0, walker1], is now [walker0, walker1, walker2]
+                    new Walker(0) | new Walker(1) | the initial states or their order differ
+                    Near          | Nearby        | claims was Anywhere, Near, is now Anywhere, Nearby
                     Walk(         | Stroll(       | actions was Walk
                     """)
     void whatHasChangedIsNamed(String before, String after, String named) throws IOException {

@@ -70,7 +70,8 @@ public final class Parts {
             accessor.setAccessible(true);
             into.put(component.getName(), accessor.invoke(state));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read the record component " + component.getName(), e);
+            throw new IllegalStateException(
+                    "cannot read the record component " + component.getName(), e);
         }
     }
 }

@@ -65,7 +65,8 @@ public final class CheckpointFolder implements AutoCloseable {
     public static CheckpointFolder create(Path folder) {
         if (Files.exists(manifest(folder))) {
             throw new CheckpointException(
-                    ("%s already contains a checkpoint. Continue with ./ironwright" + " resume %s, or overwrite it with --force.")
+                    ("%s already contains a checkpoint. Continue with ./ironwright"
+                                    + " resume %s, or overwrite it with --force.")
                             .formatted(folder, folder));
         }
         try {
@@ -91,7 +92,8 @@ public final class CheckpointFolder implements AutoCloseable {
             var file = folder.resolve(name);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.size(file) > 0)) {
                 throw new CheckpointException(
-                        ("the checkpoint would overwrite the unrelated file %s. Choose" + " another folder, or overwrite it with --force.")
+                        ("the checkpoint would overwrite the unrelated file %s. Choose"
+                                        + " another folder, or overwrite it with --force.")
                                 .formatted(file));
             }
         }
@@ -147,7 +149,10 @@ public final class CheckpointFolder implements AutoCloseable {
         } catch (OverlappingFileLockException _) {
             // Reported below.
         }
-        throw new CheckpointException(("another search is using the checkpoint in %s. Stop that search, or choose" + " another folder.").formatted(folder));
+        throw new CheckpointException(
+                ("another search is using the checkpoint in %s. Stop that search, or choose"
+                                + " another folder.")
+                        .formatted(folder));
     }
 
     private static Path manifest(Path folder) {
@@ -232,7 +237,10 @@ public final class CheckpointFolder implements AutoCloseable {
     public static Manifest read(Path folder) {
         var path = manifest(folder);
         if (!Files.exists(path)) {
-            throw new CheckpointException(("there is no checkpoint in %s. Specify the folder that was passed to" + " --checkpoint.").formatted(folder));
+            throw new CheckpointException(
+                    ("there is no checkpoint in %s. Specify the folder that was passed to"
+                                    + " --checkpoint.")
+                            .formatted(folder));
         }
         try {
             return Relocation.apply(read(path, Files.readAllBytes(path)), folder);
@@ -244,21 +252,24 @@ public final class CheckpointFolder implements AutoCloseable {
     private static Manifest read(Path path, byte[] bytes) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(bytes));
         if (bytes.length < HEADER || in.readLong() != MAGIC) {
-            throw new CheckpointException(("%s is not an Ironwright checkpoint manifest. Check the folder name, or" + " start a new check.").formatted(path));
+            throw new CheckpointException(
+                    ("%s is not an Ironwright checkpoint manifest. Check the folder name, or"
+                                    + " start a new check.")
+                            .formatted(path));
         }
         int version = in.readInt();
         long hashes = in.readLong();
         if (version != VERSION || hashes != hashes()) {
             throw new CheckpointException(
-                    ("the checkpoint %s was written by another version of Ironwright" + " (format %d; this version reads format %d). Resume it with that" + " version.")
+                    ("the checkpoint %s was written by another version of Ironwright (format %d;"
+                         + " this version reads format %d). Resume it with that version.")
                             .formatted(path, version, VERSION));
         }
         int length = in.readInt();
         int sum = in.readInt();
         var body = in.readAllBytes();
         if (body.length != length || sum(body) != sum) {
-            throw CheckpointErrors.damaged(
-                    "checksum mismatch in " + path);
+            throw CheckpointErrors.damaged("checksum mismatch in " + path);
         }
         return ManifestCoding.read(new DataInputStream(new ByteArrayInputStream(body)));
     }
@@ -274,9 +285,7 @@ public final class CheckpointFolder implements AutoCloseable {
             journal.truncate(position.journalBytes());
             var words = words();
             if (journalSum() != position.journalSum()) {
-                throw CheckpointErrors.damaged(
-                        "checksum mismatch in the journal in "
-                                + folder);
+                throw CheckpointErrors.damaged("checksum mismatch in the journal in " + folder);
             }
             return words;
         } catch (IOException e) {

@@ -109,7 +109,8 @@ record ChecksummedFile(Path folder, String name) {
 
     CheckpointException damaged(IOException cause) {
         return new CheckpointException(
-                ("a checkpoint is damaged: the level file %s is missing, unreadable or" + " fails its checksum. Restore the file, or start a new check.")
+                ("a checkpoint is damaged: the level file %s is missing, unreadable or"
+                                + " fails its checksum. Restore the file, or start a new check.")
                         .formatted(path()),
                 cause);
     }

@@ -1,7 +1,8 @@
 package dev.ironwright.explorer.cluster;
 
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;

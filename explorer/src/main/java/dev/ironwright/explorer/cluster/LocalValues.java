@@ -37,7 +37,8 @@ public final class LocalValues {
             throw refused(
                     value,
                     "cluster processes compute different hashes for the value " + value,
-                    "Its hashCode() may depend on an enum or on object identity. Make" + " the class a record.");
+                    "Its hashCode() may depend on an enum or on object identity. Make"
+                            + " the class a record.");
         }
         learn(word, value);
     }
@@ -49,7 +50,8 @@ public final class LocalValues {
                     value,
                     "a cluster search cannot distinguish two values with the same hash:"
                             + " %s and %s".formatted(value, known),
-                    "Their hashCode() results collide. Make the class a record, which" + " gets a 64-bit hash.");
+                    "Their hashCode() results collide. Make the class a record, which"
+                            + " gets a 64-bit hash.");
         }
         if (known != null && !equivalence.equivalent(known, value)) {
             throw refused(
@@ -73,6 +75,7 @@ public final class LocalValues {
     /// The value behind a word that was told before.
     public Object value(long word) {
         return Objects.requireNonNull(
-                values.get(word), () -> "no cluster process published the value with hash " + Long.toHexString(word));
+                values.get(word),
+                () -> "no cluster process published the value with hash " + Long.toHexString(word));
     }
 }

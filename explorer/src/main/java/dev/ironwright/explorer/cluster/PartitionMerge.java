@@ -134,8 +134,13 @@ public final class PartitionMerge {
                         found++;
                         byAction[StateOrigin.action(mark)]++;
                         out.pairs.writeLong(fingerprint);
-                        out.pairs.writeLong(chunk.way(i));
-                        adder.add(fingerprint, chunk.way(i), chunk.asleep(i), state, state.length);
+                        out.pairs.writeLong(chunk.predecessor(i));
+                        adder.add(
+                                fingerprint,
+                                chunk.predecessor(i),
+                                chunk.asleep(i),
+                                state,
+                                state.length);
                     }
                 }
             }

@@ -183,7 +183,8 @@ public final class StateBlock {
             }
             chunks.add(new Chunk(0, wider));
             if (!chunks.getLast().add(fingerprint, asleep, state, slots)) {
-                throw new IllegalStateException("a state does not fit the bit layout that was widened for it");
+                throw new IllegalStateException(
+                        "a state does not fit the bit layout that was widened for it");
             }
         }
     }

@@ -179,7 +179,9 @@ public final class ValueCoding {
             throw new Mistake(
                             Mistake.Kind.MALFORMED,
                             new Mistake.Site(type, "", 0, Optional.empty(), Optional.empty()),
-                            "cannot send a value to other cluster processes, because" + " its class is not serializable: " + type,
+                            "cannot send a value to other cluster processes, because"
+                                    + " its class is not serializable: "
+                                    + type,
                             "Make it a record, or let it implement Serializable.")
                     .asException();
         } catch (IOException e) {
@@ -196,7 +198,9 @@ public final class ValueCoding {
             throw new UncheckedIOException(e);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    "a model class is missing from the class path of this process: " + e.getMessage(), e);
+                    "a model class is missing from the class path of this process: "
+                            + e.getMessage(),
+                    e);
         }
     }
 }

@@ -180,7 +180,8 @@ public final class StableHash {
                             : new Mistake(
                                     Mistake.Kind.IDENTITY_EQUALS,
                                     Mistake.Site.of(type),
-                                    "a state or message is compared by identity," + " because it contains the type "
+                                    "a state or message is compared by identity,"
+                                            + " because it contains the type "
                                             + type.getTypeName(),
                                     "Make it a record or an enum, so that equals() and hashCode()"
                                             + " compare values."));
@@ -260,7 +261,8 @@ public final class StableHash {
             } catch (MistakeException e) {
                 throw e.mistake().site().member().isEmpty() ? within(component, e.mistake()) : e;
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read the record component " + component.getName(), e);
+                throw new IllegalStateException(
+                        "cannot read the record component " + component.getName(), e);
             }
         }
         return hash;

@@ -111,7 +111,8 @@ final class HostGraph {
     Cell cell(int state, int element) {
         var cell = cells[state][element];
         if (cell == null) {
-            throw new IllegalStateException("no outcome is recorded in this host state for step " + element);
+            throw new IllegalStateException(
+                    "no outcome is recorded in this host state for step " + element);
         }
         return cell;
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.partialorder;
 
 import com.google.common.base.Throwables;
+
 import dev.ironwright.explorer.analysis.ReachedValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Packet;
@@ -118,7 +119,8 @@ public final class Reduction {
             throw new LearningException(
                     e.getCause() instanceof KnownLocalSteps.TooMuchException tooMuch
                             ? String.valueOf(tooMuch.getMessage())
-                            : "the dependency analysis failed: " + Throwables.getRootCause(e).getClass().getSimpleName());
+                            : "the dependency analysis failed: "
+                                    + Throwables.getRootCause(e).getClass().getSimpleName());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new LearningException("the dependency analysis was interrupted");

@@ -50,7 +50,7 @@ public final class Channel {
     private final Set<Class<?>> kinds = new HashSet<>();
     private final Set<Class<?>> repeatedKinds = ConcurrentHashMap.newKeySet();
     private final Runnable newKind;
-    private volatile int[] matters = new int[16];
+    private volatile int[] receivable = new int[16];
     private volatile int[] lengths = new int[16];
     private final long salt;
     private volatile long[] words = new long[16];
@@ -179,7 +179,7 @@ public final class Channel {
             return known;
         }
         var grown = IntStream.concat(contents.get(content).stream(), bundles.get(bundle).stream());
-        int id = content(ImmutableIntArray.copyOf(tidy(grown)));
+        int id = content(ImmutableIntArray.copyOf(normalize(grown)));
         after.put(content, bundle, id);
         return id;
     }
@@ -194,7 +194,7 @@ public final class Channel {
         return word;
     }
 
-    private IntStream tidy(IntStream grown) {
+    private IntStream normalize(IntStream grown) {
         if (network.ordered()) {
             return grown;
         }
@@ -230,7 +230,7 @@ public final class Channel {
 
     /// The content that holds these packets.
     public int contentOf(List<Message> sent) {
-        return content(ImmutableIntArray.copyOf(tidy(sent.stream().mapToInt(this::message))));
+        return content(ImmutableIntArray.copyOf(normalize(sent.stream().mapToInt(this::message))));
     }
 
     private int content(ImmutableIntArray content) {
@@ -241,7 +241,7 @@ public final class Channel {
         int id = contents.size();
         if (id == words.length) {
             words = Arrays.copyOf(words, 2 * id);
-            matters = Arrays.copyOf(matters, 2 * id);
+            receivable = Arrays.copyOf(receivable, 2 * id);
             lengths = Arrays.copyOf(lengths, 2 * id);
         }
         words[id] = wordOf(content);
@@ -252,7 +252,7 @@ public final class Channel {
         }
         ids.put(content, id);
         int decides = whatMatters(content, id);
-        matters[id] = decides;
+        receivable[id] = decides;
         return id;
     }
 
@@ -285,7 +285,7 @@ public final class Channel {
     /// Returns the part of a content that affects delivery. On a duplicating network, this
     /// excludes packets that no action of the destination can receive.
     public int whatMatters(int content) {
-        return matters[content];
+        return receivable[content];
     }
 
     /// The empty content adds nothing to a fingerprint, so a channel may appear at any time.
@@ -317,7 +317,7 @@ public final class Channel {
     /// Returns the content that consists of exactly one bundle. The caller must hold the lock
     /// on the tables.
     public int contentOfBundle(int bundle) {
-        return content(ImmutableIntArray.copyOf(tidy(bundles.get(bundle).stream())));
+        return content(ImmutableIntArray.copyOf(normalize(bundles.get(bundle).stream())));
     }
 
     /// The messages that were ever sent here.

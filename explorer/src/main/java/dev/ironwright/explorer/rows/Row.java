@@ -71,7 +71,7 @@ public final class Row {
     private volatile @Nullable Map<BitSet, Row> views;
     private final boolean observed;
     private @Nullable Bundle alone;
-    private boolean met;
+    private boolean reused;
 
     private Row(int id, Builder from) {
         this.id = id;
@@ -80,7 +80,7 @@ public final class Row {
         other = from.other;
         inbox = from.inbox;
         again = from.again;
-        met = again;
+        reused = again;
         size = from.count;
         code = Arrays.copyOf(from.code, from.codeSize);
         start = Arrays.copyOf(from.start, size);
@@ -210,13 +210,13 @@ public final class Row {
 
     /// Marks this row as reused, which protects it from eviction.
     public void meet() {
-        if (!met) {
-            met = true;
+        if (!reused) {
+            reused = true;
         }
     }
 
     public boolean wasMet() {
-        return met;
+        return reused;
     }
 
     /// Returns the coverage that each use of this row contributes.

@@ -19,17 +19,17 @@ public final class RowMap {
     private static final int SMALL = 1 << 10;
 
     private final PairMap ids = new PairMap();
-    private Square square = new Square(0, 0);
-    private int as;
-    private int bs;
+    private Matrix matrix = new Matrix(0, 0);
+    private int maxA;
+    private int maxB;
 
-    private static final class Square {
+    private static final class Matrix {
         final @Nullable Row[] rows;
         final int aLimit;
         final int bLimit;
         final int bBits;
 
-        Square(int aBits, int bBits) {
+        Matrix(int aBits, int bBits) {
             rows = new Row[1 << aBits + bBits];
             aLimit = 1 << aBits;
             bLimit = 1 << bBits;
@@ -40,8 +40,8 @@ public final class RowMap {
             return a < aLimit && b < bLimit;
         }
 
-        Square widened(int aBits, int bBits) {
-            var wider = new Square(aBits, bBits);
+        Matrix widened(int aBits, int bBits) {
+            var wider = new Matrix(aBits, bBits);
             for (int i = 0; i < rows.length; i++) {
                 wider.rows[i >>> this.bBits << bBits | i & bLimit - 1] = rows[i];
             }
@@ -51,7 +51,7 @@ public final class RowMap {
 
     /// Returns the row if it is in the matrix, otherwise null.
     public @Nullable Row get(int a, int b) {
-        var known = square;
+        var known = matrix;
         var row = known.encloses(a, b) ? known.rows[a << known.bBits | b] : null;
         VarHandle.acquireFence();
         return row;
@@ -69,8 +69,8 @@ public final class RowMap {
 
     /// Evicts a row but retains its id. The caller must hold the lock on the tables.
     public void forget(int a, int b) {
-        if (square.encloses(a, b)) {
-            square.rows[a << square.bBits | b] = null;
+        if (matrix.encloses(a, b)) {
+            matrix.rows[a << matrix.bBits | b] = null;
         }
     }
 
@@ -80,16 +80,16 @@ public final class RowMap {
             ids.put(a, b, row.id);
         }
         VarHandle.releaseFence();
-        as = Math.max(as, a);
-        bs = Math.max(bs, b);
-        int aBits = bitsOf(as);
-        int bBits = bitsOf(bs);
-        if (!square.encloses(a, b)
+        maxA = Math.max(maxA, a);
+        maxB = Math.max(maxB, b);
+        int aBits = bitsOf(maxA);
+        int bBits = bitsOf(maxB);
+        if (!matrix.encloses(a, b)
                 && 1L << aBits + bBits <= Math.max(SMALL, (long) SPARSEST * ids.size())) {
-            square = square.widened(aBits, bBits);
+            matrix = matrix.widened(aBits, bBits);
         }
-        if (square.encloses(a, b)) {
-            square.rows[a << square.bBits | b] = row;
+        if (matrix.encloses(a, b)) {
+            matrix.rows[a << matrix.bBits | b] = row;
         }
     }
 

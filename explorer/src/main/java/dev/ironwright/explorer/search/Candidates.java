@@ -10,7 +10,7 @@ import java.util.Arrays;
 ///
 /// Each entry records its parent state and transition, so that the successor can be built if it
 /// is new.
-final class Candidates {
+public final class Candidates {
 
     private static final int PARENT_SHIFT = 48;
     private static final int ORDINAL_SHIFT = 24;
@@ -30,7 +30,7 @@ final class Candidates {
         return batch.size();
     }
 
-    FingerprintBatch batch() {
+    public FingerprintBatch batch() {
         return batch;
     }
 
@@ -55,7 +55,7 @@ final class Candidates {
         return (long) parent << PARENT_SHIFT | (long) ordinal << ORDINAL_SHIFT;
     }
 
-    void add(long fingerprint, Bundle bundle, long origin, int move) {
+    public void add(long fingerprint, Bundle bundle, long origin, int move) {
         int i = batch.size();
         bundles[i] = bundle;
         origins[i] = origin | move;
@@ -66,15 +66,15 @@ final class Candidates {
         return (int) origins[i] & MASK;
     }
 
-    Row row(int i) {
+    public Row row(int i) {
         return bundles[i].rowAt(move(i));
     }
 
-    int parent(int i) {
+    public int parent(int i) {
         return (int) (origins[i] >>> PARENT_SHIFT);
     }
 
-    int transition(int i) {
+    public int transition(int i) {
         return bundles[i].transition(move(i));
     }
 

@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 
 /// A search worker that applies partial-order reduction. Pruned transitions are still counted
 /// and checked against step invariants.
-final class ChoosingWorker extends Worker {
+public final class ChoosingWorker extends Worker {
 
     private final Chooser chooser;
-    private boolean fewer;
+    private boolean prunes;
 
-    ChoosingWorker(
+    public ChoosingWorker(
             Chooser chooser,
             Tables tables,
             Monitor monitor,
@@ -28,26 +28,26 @@ final class ChoosingWorker extends Worker {
             boolean deadlock) {
         super(tables, monitor, visited, findings, deadlock);
         this.chooser = chooser;
-        expandOthers();
+        assumeUncheckedParents();
     }
 
     @Override
-    PackedLayout expand(
-            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier goOn) {
+    public PackedLayout expand(
+            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
         chooser.refresh();
-        return super.expand(level, writer, goOn);
+        return super.expand(level, writer, proceed);
     }
 
     @Override
-    void begin(int[] state) {
-        fewer = chooser.choose(state);
+    protected void beforeExpansion(int[] state) {
+        prunes = chooser.choose(state);
     }
 
     @Override
-    long successor(int parent, Bundle rows, int move, long fingerprint) {
+    protected long successor(int parent, Bundle rows, int move, long fingerprint) {
         var row = rows.rowAt(move);
         int transition = rows.transition(move);
-        return fewer && !chooser.takes(row, transition)
+        return prunes && !chooser.takes(row, transition)
                 ? fingerprint
                 : fingerprint + chooser.change(parents[parent], row, transition);
     }
@@ -55,7 +55,7 @@ final class ChoosingWorker extends Worker {
     /// Stores an empty sleep set, because sleep sets assume that no other transitions are
     /// pruned.
     @Override
-    long keep(int candidate) {
+    protected long store(int candidate) {
         var _ = chooser.settle(next);
         return add(candidate, 0, next.state());
     }

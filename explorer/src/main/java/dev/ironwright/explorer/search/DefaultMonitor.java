@@ -55,7 +55,8 @@ public interface DefaultMonitor extends Monitor {
 
     @Override
     default Claim failure(int claim, int @Nullable [] before, int[] after) {
-        throw new IllegalStateException("this monitor checks no claims, so it has no violation to describe");
+        throw new IllegalStateException(
+                "this monitor checks no claims, so it has no violation to describe");
     }
 
     @Override

@@ -7,14 +7,14 @@ import dev.ironwright.explorer.tables.Tables;
 
 /// A search worker that identifies states by collision-free [StateTree] keys instead of
 /// fingerprints.
-final class ExactWorker extends Worker {
+public final class ExactWorker extends Worker {
 
     private static final long NONE = -1;
 
     private final StateTree.View view;
     private long viewed = NONE;
 
-    ExactWorker(
+    public ExactWorker(
             StateTree tree,
             Tables tables,
             Monitor monitor,
@@ -27,26 +27,26 @@ final class ExactWorker extends Worker {
 
     /// Recomputes the key, because tree nodes are renumbered when a checkpoint is resumed.
     @Override
-    long known(int parent, long saved) {
-        look(parent);
+    protected long currentKey(int parent, long saved) {
+        loadParent(parent);
         return view.word();
     }
 
     @Override
-    long successor(int parent, Bundle rows, int move, long word) {
-        look(parent);
+    protected long successor(int parent, Bundle rows, int move, long word) {
+        loadParent(parent);
         tables.apply(parents[parent], rows.rowAt(move), rows.transition(move), next);
-        return next.changes() == 0 ? word : wordOfNext();
+        return next.changes() == 0 ? word : successorKey();
     }
 
-    private void look(int parent) {
+    private void loadParent(int parent) {
         if (viewed != numbers[parent]) {
             viewed = numbers[parent];
             view.begin(parents[parent], tables.slots());
         }
     }
 
-    private long wordOfNext() {
+    private long successorKey() {
         for (int i = 0; i < next.changes(); i++) {
             int slot = next.changed(i);
             view.set(slot, next.state()[slot]);

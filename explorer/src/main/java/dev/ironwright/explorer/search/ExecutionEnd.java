@@ -6,20 +6,20 @@ import dev.ironwright.explorer.tables.Tables;
 
 /// The outcome at the end of a trace (a violation, a goal or a deadlock), which must be
 /// preserved when the trace is simplified.
-sealed interface ExecutionEnd {
+public sealed interface ExecutionEnd {
 
     /// The last state or step of the trace violates a claim.
     ///
     /// @param claim the claim's index in the model
-    record Breaks(int claim) implements ExecutionEnd {}
+    record Violates(int claim) implements ExecutionEnd {}
 
     /// The last state of the trace is the first to satisfy a reachability goal.
     ///
     /// @param goal the goal's index in [Monitor#goalNames]
-    record Meets(int goal) implements ExecutionEnd {}
+    record ReachesGoal(int goal) implements ExecutionEnd {}
 
     /// The trace ends in a deadlock: a non-final state in which at most faults are enabled.
-    record Stuck() implements ExecutionEnd {}
+    record Deadlock() implements ExecutionEnd {}
 
     /// Returns the first claim violated by a state or the step to it, or [Monitor#NONE].
     static int broken(Monitor monitor, Arrival at) {
@@ -33,7 +33,7 @@ sealed interface ExecutionEnd {
     }
 
     /// Returns true if the state is a deadlock.
-    static boolean isStuck(Tables tables, Monitor monitor, int[] state) {
+    static boolean isDeadlock(Tables tables, Monitor monitor, int[] state) {
         var rows = new Row[tables.rowsAtMost()];
         int n = tables.rowsOf(state, rows);
         for (int r = 0; r < n; r++) {

@@ -13,7 +13,7 @@ import java.util.function.LongUnaryOperator;
 
 /// Collects the violations, deadlocks, reached goals and model errors that search workers find.
 /// Thread-safe. The claim reported for a level does not depend on the number of workers.
-final class Findings {
+public final class Findings {
 
     /// A violation of a claim, in a state or on a transition.
     ///
@@ -21,111 +21,113 @@ final class Findings {
     /// @param state the number of the violating state or of the transition's source, or a
     ///   result of [#initial]
     /// @param ordinal the index of the transition, or -1 if the state itself violates the claim
-    record Broken(int claim, long state, int ordinal) {}
+    public record Violation(int claim, long state, int ordinal) {}
 
     /// An error in the model's code, and the point of the search at which it occurred.
     ///
     /// @param state the state number, or -1 if there is none
     /// @param ordinal the index of the transition from that state, or -1 if there is none
-    record Failure(Mistake mistake, long state, int ordinal) {}
+    public record Failure(Mistake mistake, long state, int ordinal) {}
 
     private static final long NONE = -1;
     private static final int GOALS = 5;
 
     private final boolean keepsGoing;
-    private final SortedMap<Integer, Broken> broken = new TreeMap<>();
-    private Optional<Long> stuck = Optional.empty();
-    private long firstStuck;
+    private final SortedMap<Integer, Violation> broken = new TreeMap<>();
+    private Optional<Long> deadlock = Optional.empty();
+    private long firstDeadlock;
     private Optional<Failure> failure = Optional.empty();
-    private final LongUnaryOperator keeping;
+    private final LongUnaryOperator stableNumber;
     private final long[] goalStates;
     private volatile long goalsMet;
 
     /// @param keepsGoing whether to collect every violated claim instead of only the first
-    Findings(int goals, boolean keepsGoing) {
+    public Findings(int goals, boolean keepsGoing) {
         this(goals, keepsGoing, LongUnaryOperator.identity());
     }
 
-    /// @param keeping converts a state number to one that stays valid as the search continues
-    Findings(int goals, boolean keepsGoing, LongUnaryOperator keeping) {
+    /// @param stableNumber converts a state number to one that stays valid as the search continues
+    public Findings(int goals, boolean keepsGoing, LongUnaryOperator stableNumber) {
         goalStates = new long[goals];
         this.keepsGoing = keepsGoing;
-        this.keeping = keeping;
+        this.stableNumber = stableNumber;
     }
 
     /// Returns a negative placeholder number for an initial state that a constraint pruned.
-    static long initial(int place) {
-        return -2L - place;
+    public static long initial(int index) {
+        return -2L - index;
     }
 
     /// The inverse of [#initial]. Returns -1 for an ordinary state number.
-    static int initialPlace(long state) {
+    public static int initialIndex(long state) {
         return (int) Math.max(-1, -2 - state);
     }
 
     /// Records a violation. A keep-going search also checks the other claims here.
     ///
     /// @param first the claim that the monitor reported
-    void broken(int first, Monitor monitor, Arrival at, long state, int ordinal) {
-        broken(new Broken(first, state, ordinal));
+    public void broken(int first, Monitor monitor, Arrival at, long state, int ordinal) {
+        broken(new Violation(first, state, ordinal));
         if (keepsGoing) {
             monitor.invariants()
-                    .filter(claim -> isNews(claim) && monitor.breaks(claim, at))
-                    .forEach(claim -> broken(new Broken(claim, state, ordinal)));
+                    .filter(claim -> isUnreported(claim) && monitor.breaks(claim, at))
+                    .forEach(claim -> broken(new Violation(claim, state, ordinal)));
         }
     }
 
-    private synchronized boolean isNews(int claim) {
+    private synchronized boolean isUnreported(int claim) {
         return !broken.containsKey(claim);
     }
 
-    private synchronized void broken(Broken found) {
+    private synchronized void broken(Violation found) {
         boolean wanted =
                 broken.isEmpty()
-                        || (keepsGoing ? isNews(found.claim) : found.claim < broken.firstKey());
+                        || (keepsGoing
+                                ? isUnreported(found.claim)
+                                : found.claim < broken.firstKey());
         if (wanted) {
             if (!keepsGoing) {
                 broken.clear();
             }
-            long kept = found.state < 0 ? found.state : keeping.applyAsLong(found.state);
-            broken.put(found.claim, new Broken(found.claim, kept, found.ordinal));
+            long kept = found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
+            broken.put(found.claim, new Violation(found.claim, kept, found.ordinal));
         }
     }
 
-    synchronized void stuck(long state) {
-        if (stuck.isEmpty() || state < firstStuck) {
-            firstStuck = state;
-            stuck = Optional.of(keeping.applyAsLong(state));
+    public synchronized void deadlock(long state) {
+        if (deadlock.isEmpty() || state < firstDeadlock) {
+            firstDeadlock = state;
+            deadlock = Optional.of(stableNumber.applyAsLong(state));
         }
     }
 
     /// Records the first model error. A hanging step overrides it, because the tables then stay
     /// locked.
-    synchronized void failed(Failure found) {
+    public synchronized void failed(Failure found) {
         if (failure.isEmpty() || found.mistake.kind() == Mistake.Kind.STEP_HANGS) {
-            long kept = found.state < 0 ? found.state : keeping.applyAsLong(found.state);
+            long kept = found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
             failure = Optional.of(new Failure(found.mistake, kept, found.ordinal));
         }
     }
 
     /// Encodes the findings for a checkpoint, excluding model errors.
-    synchronized ImmutableLongArray saved() {
+    public synchronized ImmutableLongArray saved() {
         var saved = ImmutableLongArray.builder();
         saved.add(goalsMet);
         var all = List.copyOf(broken.values());
-        add(all.isEmpty() ? new Broken((int) NONE, NONE, (int) NONE) : all.getFirst(), saved);
-        saved.add(stuck.orElse(NONE));
+        add(all.isEmpty() ? new Violation((int) NONE, NONE, (int) NONE) : all.getFirst(), saved);
+        saved.add(deadlock.orElse(NONE));
         saved.addAll(goalStates);
         all.stream().skip(1).forEach(each -> add(each, saved));
         return saved.build();
     }
 
-    private static void add(Broken each, ImmutableLongArray.Builder into) {
+    private static void add(Violation each, ImmutableLongArray.Builder into) {
         into.add(each.claim).add(each.state).add(each.ordinal);
     }
 
     /// Restores the findings that [#saved] encoded.
-    synchronized void restore(ImmutableLongArray saved) {
+    public synchronized void restore(ImmutableLongArray saved) {
         goalsMet = saved.get(0);
         if (saved.get(1) != NONE) {
             restoreBroken(saved, 1);
@@ -133,7 +135,7 @@ final class Findings {
         for (int at = GOALS + goalStates.length; at < saved.length(); at += 3) {
             restoreBroken(saved, at);
         }
-        stuck = Optional.of(saved.get(4)).filter(state -> state != NONE);
+        deadlock = Optional.of(saved.get(4)).filter(state -> state != NONE);
         for (int goal = 0; goal < goalStates.length; goal++) {
             goalStates[goal] = saved.get(GOALS + goal);
         }
@@ -141,11 +143,11 @@ final class Findings {
 
     private void restoreBroken(ImmutableLongArray saved, int at) {
         int claim = (int) saved.get(at);
-        broken.put(claim, new Broken(claim, saved.get(at + 1), (int) saved.get(at + 2)));
+        broken.put(claim, new Violation(claim, saved.get(at + 1), (int) saved.get(at + 2)));
     }
 
     /// Records the first state that satisfies each goal in the bit set.
-    void goals(long met, long state) {
+    public void goals(long met, long state) {
         if ((met & ~goalsMet) != 0) {
             firstGoals(met, state);
         }
@@ -154,44 +156,44 @@ final class Findings {
     private synchronized void firstGoals(long met, long state) {
         for (int goal = 0; goal < goalStates.length; goal++) {
             if ((met & ~goalsMet & 1L << goal) != 0) {
-                goalStates[goal] = keeping.applyAsLong(state);
+                goalStates[goal] = stableNumber.applyAsLong(state);
                 goalsMet |= 1L << goal;
             }
         }
     }
 
-    boolean met(int goal) {
+    public boolean met(int goal) {
         return (goalsMet & 1L << goal) != 0;
     }
 
     /// The number of the first state that met a goal.
-    long goalState(int goal) {
+    public long goalState(int goal) {
         return goalStates[goal];
     }
 
     /// Returns the recorded violations, ordered by claim index.
-    synchronized List<Broken> broken() {
+    public synchronized List<Violation> broken() {
         return List.copyOf(broken.values());
     }
 
-    synchronized Optional<Long> stuck() {
-        return stuck;
+    public synchronized Optional<Long> deadlock() {
+        return deadlock;
     }
 
-    synchronized Optional<Failure> failure() {
+    public synchronized Optional<Failure> failure() {
         return failure;
     }
 
-    synchronized boolean any() {
-        return !broken.isEmpty() || stuck.isPresent() || failure.isPresent();
+    public synchronized boolean any() {
+        return !broken.isEmpty() || deadlock.isPresent() || failure.isPresent();
     }
 
-    boolean keepsGoing() {
+    public boolean keepsGoing() {
         return keepsGoing;
     }
 
     /// Returns true if the findings so far end the search.
-    synchronized boolean enough() {
+    public synchronized boolean shouldStop() {
         return keepsGoing ? failure.isPresent() : any();
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// The unexpanded states of one breadth-first level: a range of chunks in the state log, which
 /// workers take one at a time.
-final class Frontier {
+public final class Frontier {
 
     private final ChunkLog log;
     private final int start;
@@ -20,11 +20,11 @@ final class Frontier {
     private final int end;
 
     /// Creates a frontier of the chunks from `start`, inclusive, to `end`, exclusive.
-    Frontier(ChunkLog log, int start, int end) {
+    public Frontier(ChunkLog log, int start, int end) {
         this(log, new Level(start, start, end));
     }
 
-    Frontier(ChunkLog log, Level level) {
+    public Frontier(ChunkLog log, Level level) {
         this.log = log;
         start = level.start();
         end = level.end();
@@ -32,7 +32,7 @@ final class Frontier {
     }
 
     /// Returns the next chunk, or null if none is left. Each chunk is returned once.
-    @Nullable Chunk take() {
+    public @Nullable Chunk take() {
         while (!exhausted()) {
             int number = next.getAndIncrement();
             var chunk = number < end ? log.take(number) : null;
@@ -44,37 +44,37 @@ final class Frontier {
     }
 
     /// True when every chunk was taken.
-    boolean exhausted() {
+    public boolean exhausted() {
         return next.get() >= end;
     }
 
     /// The number of chunks left.
-    int chunks() {
+    public int chunks() {
         return Math.max(0, end - next.get());
     }
 
     /// True when some chunk was taken.
-    boolean begun() {
+    public boolean begun() {
         return next.get() > start;
     }
 
     /// Returns the position for a checkpoint. The workers must be paused.
-    Level level() {
+    public Level level() {
         return new Level(start, Math.min(end, next.get()), end);
     }
 
     /// Returns the frontier of the next level.
-    Frontier following() {
+    public Frontier following() {
         return new Frontier(log, end, log.chunks());
     }
 
     /// Appends one worker's new states to the state log, as chunks of the next level.
-    static final class Writer implements StateSink {
+    public static final class Writer implements StateSink {
 
         private final ChunkLog log;
         private Chunk chunk;
 
-        Writer(ChunkLog log, PackedLayout layout) {
+        public Writer(ChunkLog log, PackedLayout layout) {
             this.log = log;
             chunk = log.begin(layout);
         }
@@ -85,7 +85,8 @@ final class Frontier {
                 log.seal(chunk);
                 chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, asleep));
                 if (!chunk.add(fingerprint, asleep, state, slotsInUse)) {
-                    throw new IllegalStateException("a state does not fit the bit layout that was widened for it");
+                    throw new IllegalStateException(
+                            "a state does not fit the bit layout that was widened for it");
                 }
             }
             return chunk.numberOf(chunk.size() - 1);
@@ -97,11 +98,11 @@ final class Frontier {
         }
 
         /// Marks the most recently added state as the initial state with the given index.
-        void initial(int ordinal) {
+        public void initial(int ordinal) {
             chunk.reached(Predecessor.initial(ordinal));
         }
 
-        PackedLayout close() {
+        public PackedLayout close() {
             log.seal(chunk);
             return chunk.layout();
         }

@@ -9,24 +9,25 @@ import java.util.stream.Collectors;
 
 /// Evaluates constraints, invariants and goals on the initial states. A [Worker] does the same
 /// for all other states.
-record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, RowCounts tally) {
+public record InitialStateFilter(
+        Tables tables, Monitor monitor, Findings findings, RowCounts rowCounts) {
 
     /// Returns true if an initial state satisfies all constraints. Invariants are still checked
     /// in a pruned state.
     ///
-    /// @param place the state's index among the initial states
-    boolean admits(int[] state, int place) {
+    /// @param index the state's index among the initial states
+    public boolean admits(int[] state, int index) {
         var arrival = Arrival.at(state);
         if (monitor.admits(arrival)) {
             return true;
         }
-        tally.leaveOut(arrival, monitor);
-        violation(arrival, Findings.initial(place));
+        rowCounts.countPruned(arrival, monitor);
+        violation(arrival, Findings.initial(index));
         return false;
     }
 
     /// Checks invariants and goals in an admitted initial state.
-    void watch(int[] state, long number) {
+    public void check(int[] state, long number) {
         try {
             var arrival = Arrival.at(state);
             violation(arrival, number);
@@ -46,14 +47,14 @@ record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, Row
     /// Rejects a search without initial states, in which every invariant would hold vacuously.
     ///
     /// @throws MistakeException if `states` is 0
-    void require(long states) {
+    public void require(long states) {
         if (states == 0) {
             throw none(tables, monitor);
         }
     }
 
     /// Returns the error for constraints that prune every initial state.
-    static MistakeException none(Tables tables, Monitor monitor) {
+    public static MistakeException none(Tables tables, Monitor monitor) {
         var initial = tables.initial();
         var claims = tables.instance().model().claims();
         var all =
@@ -69,12 +70,15 @@ record InitialStateFilter(Tables tables, Monitor monitor, Findings findings, Row
                         Mistake.Kind.NO_INITIAL_STATE,
                         site,
                         tables.beginsElsewhere()
-                                ? "there is nothing to explore, because the start state" + " is pruned by the constraint "
+                                ? "there is nothing to explore, because the start state"
+                                        + " is pruned by the constraint "
                                         + names
                                 : "there is nothing to explore,"
-                                        + (" because the constraint %s prunes every" + " initial state (%d in total)")
+                                        + (" because the constraint %s prunes every"
+                                                        + " initial state (%d in total)")
                                                 .formatted(names, initial.size()),
-                        "A constraint must be true in the states to explore. Check" + " whether its condition is inverted or too strict.")
+                        "A constraint must be true in the states to explore. Check"
+                                + " whether its condition is inverted or too strict.")
                 .asException();
     }
 }

@@ -9,58 +9,58 @@ import java.util.OptionalLong;
 public final class MemoryLimit {
 
     /// The approximate non-heap overhead of the JVM.
-    private static final long MACHINE = 144L << 20;
+    private static final long JVM_OVERHEAD = 144L << 20;
 
     /// Below this the machine's memory is not queried.
     private static final long SMALL = 512L << 20;
 
     private final OptionalLong given;
-    private volatile long most;
+    private volatile long limit;
 
     /// @param given the limit for the whole process in bytes; if empty, 75% of physical memory
     public MemoryLimit(OptionalLong given) {
         this.given = given;
-        most = given.isPresent() ? given.getAsLong() - MACHINE : 0;
+        limit = given.isPresent() ? given.getAsLong() - JVM_OVERHEAD : 0;
     }
 
     /// Returns true if the limit is exceeded.
     ///
-    /// @param outside the off-heap memory in use, in bytes
-    public boolean exceeded(long outside) {
+    /// @param offHeapBytes the off-heap memory in use, in bytes
+    public boolean exceeded(long offHeapBytes) {
         long heap = heap();
         if (given.isEmpty()
-                && outside + heap < SMALL
+                && offHeapBytes + heap < SMALL
                 && heap < Runtime.getRuntime().maxMemory() / 2) {
             return false;
         }
-        return over(outside, heap) && overWithoutGarbage(outside);
+        return over(offHeapBytes, heap) && overWithoutGarbage(offHeapBytes);
     }
 
-    private boolean over(long outside, long heap) {
-        return outside + heap > most() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
+    private boolean over(long offHeapBytes, long heap) {
+        return offHeapBytes + heap > limit() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
     /// Checks again after a garbage collection, with a margin that prevents repeated
     /// collections from freeing only a little each.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
-    private synchronized boolean overWithoutGarbage(long outside) {
-        if (!over(outside, heap())) {
+    private synchronized boolean overWithoutGarbage(long offHeapBytes) {
+        if (!over(offHeapBytes, heap())) {
             return false;
         }
         System.gc();
-        return over(outside + most() / 32, heap());
+        return over(offHeapBytes + limit() / 32, heap());
     }
 
-    private long most() {
-        if (most == 0) {
+    private long limit() {
+        if (limit == 0) {
             var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-            most = machine.getTotalMemorySize() / 4 * 3 - MACHINE;
+            limit = machine.getTotalMemorySize() / 4 * 3 - JVM_OVERHEAD;
         }
-        return most;
+        return limit;
     }
 
     /// The bytes of heap in use, garbage included.
-    static long heap() {
+    public static long heap() {
         var runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();
     }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 
 /// Reconstructs traces by following predecessor links back to an initial state and replaying
 /// the transitions.
-class Paths {
+public class Paths {
 
     final Tables tables;
     private final PredecessorLookup predecessorLookup;
     private final List<int[]> initial;
     private final Row[] rows;
 
-    Paths(Tables tables, PredecessorLookup predecessorLookup, List<int[]> initial) {
+    public Paths(Tables tables, PredecessorLookup predecessorLookup, List<int[]> initial) {
         this.tables = tables;
         this.predecessorLookup = predecessorLookup;
         this.initial = initial;
@@ -34,9 +34,9 @@ class Paths {
     }
 
     /// A trace in the search's internal form: state vectors, and the events between them.
-    record Path(List<int[]> states, List<Event> events) {
+    public record Path(List<int[]> states, List<Event> events) {
 
-        int[] last() {
+        public int[] last() {
             return states.getLast();
         }
 
@@ -47,8 +47,8 @@ class Paths {
     }
 
     /// Returns the path by which the state with this number was first reached.
-    Path to(long number) {
-        int place = Findings.initialPlace(number);
+    public Path to(long number) {
+        int place = Findings.initialIndex(number);
         var ordinals = place < 0 ? predecessorLookup.of(number) : List.of(place);
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states.add(initial.get(ordinals.getFirst()));
@@ -57,21 +57,21 @@ class Paths {
     }
 
     /// Returns a lookup that reads predecessors from the state log.
-    static PredecessorLookup logged(ChunkLog log) {
+    public static PredecessorLookup logged(ChunkLog log) {
         return state -> {
             var ordinals = new ArrayList<Integer>();
-            long way = log.way(state);
-            while (!Predecessor.isInitial(way)) {
-                ordinals.add(Predecessor.ordinal(way));
-                way = log.way(Predecessor.from(way));
+            long link = log.predecessor(state);
+            while (!Predecessor.isInitial(link)) {
+                ordinals.add(Predecessor.ordinal(link));
+                link = log.predecessor(Predecessor.from(link));
             }
-            ordinals.add(Predecessor.ordinal(way));
+            ordinals.add(Predecessor.ordinal(link));
             return ordinals.reversed();
         };
     }
 
     /// Extends a path by the transition with this index in its last state.
-    void step(Path path, int ordinal) {
+    public void step(Path path, int ordinal) {
         var taken = taken(path.last(), ordinal);
         path.states.add(taken.after);
         path.events.add(taken.event);
@@ -96,7 +96,7 @@ class Paths {
         throw new IllegalStateException("the state has no transition with index " + ordinal);
     }
 
-    List<int[]> initial() {
+    public List<int[]> initial() {
         return initial;
     }
 
@@ -112,7 +112,7 @@ class Paths {
     }
 
     /// Converts a path to model values, preceded by the trace from which the search started.
-    Trace trace(Path path) {
+    public Trace trace(Path path) {
         var values = new Values(tables);
         var before = tables.leadIn().orElseGet(() -> alone(values.of(path.states.getFirst())));
         var transitions = new ArrayList<>(before.transitions());
@@ -124,7 +124,7 @@ class Paths {
     }
 
     /// Returns the verdict for a path that ends in a violation of the claim.
-    Verdict violated(Monitor monitor, int claim, Path path) {
+    public Verdict violated(Monitor monitor, int claim, Path path) {
         var trace = trace(path);
         var name = tables.instance().model().claims().get(claim).name();
         try {

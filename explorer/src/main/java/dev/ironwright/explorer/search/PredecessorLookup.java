@@ -4,7 +4,7 @@ import java.util.List;
 
 /// Looks up the path by which the search first reached a state.
 @FunctionalInterface
-interface PredecessorLookup {
+public interface PredecessorLookup {
 
     /// Returns the index of the initial state, followed by the index of each transition taken.
     ///

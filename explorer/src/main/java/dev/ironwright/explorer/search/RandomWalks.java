@@ -36,7 +36,7 @@ public final class RandomWalks {
     private final Row[] rows;
     private final Arrival next;
     private OptionalInt shrunkFrom = OptionalInt.empty();
-    private BooleanSupplier late = () -> false;
+    private BooleanSupplier timedOut = () -> false;
 
     /// The reached goals, as a bit set.
     private long met;
@@ -55,7 +55,7 @@ public final class RandomWalks {
     @CheckReturnValue
     public WalkReport run(Control control, Duration most, Consumer<WalkReport.Lengths> listener) {
         long began = System.nanoTime();
-        late = () -> System.nanoTime() - began > most.toNanos();
+        timedOut = () -> System.nanoTime() - began > most.toNanos();
         return run(control, listener);
     }
 
@@ -71,7 +71,7 @@ public final class RandomWalks {
                 verdict = clean(Verdict.Limit.CANCELLED);
                 break;
             }
-            if (late.getAsBoolean()) {
+            if (timedOut.getAsBoolean()) {
                 verdict = clean(Verdict.Limit.TIME);
                 break;
             }
@@ -102,7 +102,7 @@ public final class RandomWalks {
     }
 
     /// An enabled transition that the walk can take next.
-    private record Open(Row row, int transition) {}
+    private record Enabled(Row row, int transition) {}
 
     /// One random execution and the path that it has taken so far.
     private final class Walk {
@@ -127,7 +127,7 @@ public final class RandomWalks {
                 if (initial.stream().noneMatch(it -> monitor.admits(Arrival.at(it)))) {
                     throw InitialStateFilter.none(tables, monitor);
                 }
-                var all = initial.stream().filter(it -> tells(Arrival.at(it))).toList();
+                var all = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
                 enter(all.get(random.nextInt(all.size())));
                 met |= monitor.goals(Arrival.at(path.last()));
                 return walk(control).map(this::verdict);
@@ -147,14 +147,14 @@ public final class RandomWalks {
             while (broken == Monitor.NONE
                     && path.states().size() < plan.maxDepth()
                     && !control.stopped()
-                    && !late.getAsBoolean()) {
-                var open = open();
+                    && !timedOut.getAsBoolean()) {
+                var enabled = enabledSteps();
                 if (plan.deadlock()
-                        && open.stream().noneMatch(step -> step.row.progresses())
-                        && ExecutionEnd.isStuck(tables, monitor, path.last())) {
-                    return Optional.of(new ExecutionEnd.Stuck());
+                        && enabled.stream().noneMatch(step -> step.row.progresses())
+                        && ExecutionEnd.isDeadlock(tables, monitor, path.last())) {
+                    return Optional.of(new ExecutionEnd.Deadlock());
                 }
-                if (!step(open)) {
+                if (!step(enabled)) {
                     return Optional.empty();
                 }
                 broken = ExecutionEnd.broken(monitor, next);
@@ -163,22 +163,22 @@ public final class RandomWalks {
             }
             return broken == Monitor.NONE
                     ? Optional.empty()
-                    : Optional.of(new ExecutionEnd.Breaks(broken));
+                    : Optional.of(new ExecutionEnd.Violates(broken));
         }
 
         /// Returns true if a walk may enter the state: it satisfies the constraints or violates
         /// a claim.
-        private boolean tells(Arrival state) {
+        private boolean mayEnter(Arrival state) {
             return monitor.admits(state) || ExecutionEnd.broken(monitor, state) != Monitor.NONE;
         }
 
         /// Takes a random step to a state that the walk may enter. Returns false if there is
         /// none.
-        private boolean step(List<Open> open) {
-            while (!open.isEmpty()) {
-                var step = open.remove(choice(open));
+        private boolean step(List<Enabled> enabled) {
+            while (!enabled.isEmpty()) {
+                var step = enabled.remove(choice(enabled));
                 tables.apply(path.last(), step.row, step.transition, next);
-                if (tells(next)) {
+                if (mayEnter(next)) {
                     coverage.take(step.row, step.transition);
                     path.events().add(step.row.event(step.transition));
                     return true;
@@ -187,41 +187,42 @@ public final class RandomWalks {
             return false;
         }
 
-        private List<Open> open() {
-            var open = new ArrayList<Open>();
+        private List<Enabled> enabledSteps() {
+            var enabled = new ArrayList<Enabled>();
             int n = tables.rowsOf(path.last(), rows);
             for (int r = 0; r < n; r++) {
                 for (int t = 0; t < rows[r].size(); t++) {
-                    open.add(new Open(rows[r], t));
+                    enabled.add(new Enabled(rows[r], t));
                 }
             }
-            return open;
+            return enabled;
         }
 
-        private int choice(List<Open> open) {
+        private int choice(List<Enabled> enabled) {
             return switch (plan.choice()) {
-                case UNIFORM -> random.nextInt(open.size());
-                case GUIDED -> number % 2 == 0 ? weighed(open) : random.nextInt(open.size());
+                case UNIFORM -> random.nextInt(enabled.size());
+                case GUIDED ->
+                        number % 2 == 0 ? weightedChoice(enabled) : random.nextInt(enabled.size());
             };
         }
 
         /// Chooses a transition, favouring those taken least often.
-        private int weighed(List<Open> open) {
+        private int weightedChoice(List<Enabled> enabled) {
             double all = 0;
-            for (var step : open) {
+            for (var step : enabled) {
                 all += weight(step);
             }
             double at = random.nextDouble() * all;
-            for (int i = 0; i < open.size() - 1; i++) {
-                at -= weight(open.get(i));
+            for (int i = 0; i < enabled.size() - 1; i++) {
+                at -= weight(enabled.get(i));
                 if (at < 0) {
                     return i;
                 }
             }
-            return open.size() - 1;
+            return enabled.size() - 1;
         }
 
-        private double weight(Open step) {
+        private double weight(Enabled step) {
             return 1.0 / (1 + coverage.times(step.row, step.transition));
         }
 
@@ -230,7 +231,7 @@ public final class RandomWalks {
             if (shorter.events().size() < path.events().size()) {
                 shrunkFrom = OptionalInt.of(path.events().size());
             }
-            return ending instanceof ExecutionEnd.Breaks(var claim)
+            return ending instanceof ExecutionEnd.Violates(var claim)
                     ? paths().violated(monitor, claim, shorter)
                     : new Verdict.Deadlock(paths().trace(shorter));
         }

@@ -14,12 +14,12 @@ import java.util.List;
 /// Stored transition indexes refer to canonical states. Each transition is applied to the
 /// canonical state, the result is permuted back, and the concrete transition that reaches it is
 /// looked up.
-final class ReducedPaths extends Paths {
+public final class ReducedPaths extends Paths {
 
     private final Symmetry symmetry;
     private final Row[] rows;
 
-    ReducedPaths(
+    public ReducedPaths(
             Symmetry symmetry,
             Tables tables,
             PredecessorLookup predecessorLookup,
@@ -49,6 +49,7 @@ final class ReducedPaths extends Paths {
                 }
             }
         }
-        throw new IllegalStateException("no concrete step matches a step of the symmetry-reduced trace");
+        throw new IllegalStateException(
+                "no concrete step matches a step of the symmetry-reduced trace");
     }
 }

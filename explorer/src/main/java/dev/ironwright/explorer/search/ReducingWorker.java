@@ -14,11 +14,11 @@ import java.util.Optional;
 ///
 /// Claims are evaluated on the successor before it is canonicalized, because incremental
 /// evaluation relies on it differing from its predecessor only by one step.
-final class ReducingWorker extends Worker {
+public final class ReducingWorker extends Worker {
 
     private final Classes classes;
 
-    ReducingWorker(
+    public ReducingWorker(
             Classes classes,
             Tables tables,
             Monitor monitor,
@@ -27,50 +27,50 @@ final class ReducingWorker extends Worker {
             boolean deadlock) {
         super(tables, monitor, visited, findings, deadlock);
         this.classes = classes;
-        expandOthers();
+        assumeUncheckedParents();
     }
 
     /// Computes the visited-set key of a state's symmetry class. Not thread-safe.
     ///
     /// @param view provides collision-free keys; if empty, fingerprints are used
-    record Classes(CanonicalStates canonical, Optional<StateTree.View> view) {
+    public record Classes(CanonicalStates canonical, Optional<StateTree.View> view) {
 
-        static Classes of(Symmetry symmetry, Optional<StateTree> tree) {
+        public static Classes of(Symmetry symmetry, Optional<StateTree> tree) {
             return new Classes(symmetry.canonical(), tree.map(StateTree::view));
         }
 
         /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
-        long known(int[] kept, long saved, Tables tables) {
-            return view.isEmpty() ? saved : wordOf(kept, tables);
+        long currentKey(int[] kept, long saved, Tables tables) {
+            return view.isEmpty() ? saved : exactKey(kept, tables);
         }
 
-        private long wordOf(int[] kept, Tables tables) {
+        private long exactKey(int[] kept, Tables tables) {
             view.orElseThrow().begin(kept, tables.slots());
             return view.orElseThrow().word();
         }
 
         /// May allocate slots, because a permutation can map a channel to one that has not been
         /// used yet.
-        long word(int[] state, Tables tables) {
+        long key(int[] state, Tables tables) {
             long fingerprint = canonical.find(state);
-            return view.isEmpty() ? fingerprint : wordOf(canonical.state(), tables);
+            return view.isEmpty() ? fingerprint : exactKey(canonical.state(), tables);
         }
     }
 
     @Override
-    long known(int parent, long saved) {
-        return classes.known(parents[parent], saved, tables);
+    protected long currentKey(int parent, long saved) {
+        return classes.currentKey(parents[parent], saved, tables);
     }
 
     @Override
-    long successor(int parent, Bundle rows, int move, long word) {
+    protected long successor(int parent, Bundle rows, int move, long word) {
         tables.apply(parents[parent], rows.rowAt(move), rows.transition(move), next);
-        return next.changes() == 0 ? word : classes.word(next.state(), tables);
+        return next.changes() == 0 ? word : classes.key(next.state(), tables);
     }
 
     /// Stores an empty sleep set, because canonicalization renames the hosts.
     @Override
-    long keep(int candidate) {
+    protected long store(int candidate) {
         var canonical = classes.canonical;
         var _ = canonical.find(next.state());
         return add(candidate, 0, canonical.state());

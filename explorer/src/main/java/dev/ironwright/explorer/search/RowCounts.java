@@ -18,7 +18,7 @@ import java.util.Optional;
 ///
 /// The counts of enabled and disabled actions are later derived from the rows, which avoids
 /// updating a counter for every successor.
-final class RowCounts {
+public final class RowCounts {
 
     private long[] visits = new long[64];
     private long[] bundleVisits = new long[64];
@@ -26,10 +26,10 @@ final class RowCounts {
     private final long[] fresh;
     private final long[] leftOut;
     private long stopped;
-    private Optional<ImmutableLongArray> asked = Optional.empty();
+    private Optional<ImmutableLongArray> evaluatedTuples = Optional.empty();
     private ImmutableLongArray leftOutBefore = ImmutableLongArray.of();
 
-    RowCounts(Tables tables) {
+    public RowCounts(Tables tables) {
         fresh = new long[tables.instance().model().actions().size()];
         leftOut = new long[tables.instance().model().claims().size()];
     }
@@ -61,14 +61,14 @@ final class RowCounts {
     }
 
     /// Adds the bundle counters to the row counters. Must be called before they are read.
-    void settle() {
+    public void flushBundles() {
         for (var bundle : bundles) {
             bundle.all().forEach(row -> visit(row, bundleVisits[bundle.id()]));
             bundleVisits[bundle.id()] = 0;
         }
     }
 
-    void fresh(Row row, int transition) {
+    public void fresh(Row row, int transition) {
         int action = row.event(transition).action();
         if (action >= 0) {
             fresh[action]++;
@@ -76,7 +76,7 @@ final class RowCounts {
     }
 
     /// Counts a pruned state once for each constraint that it violates.
-    void leaveOut(Arrival state, Monitor monitor) {
+    void countPruned(Arrival state, Monitor monitor) {
         for (int constraint : monitor.constraints()) {
             if (monitor.breaks(constraint, state)) {
                 leftOut[constraint]++;
@@ -85,31 +85,31 @@ final class RowCounts {
     }
 
     /// Restores the counters from a checkpoint.
-    void restore(Counts before) {
+    public void restore(Counts before) {
         visits = Arrays.copyOf(before.visits().toArray(), Math.max(64, before.visits().length()));
         Arrays.setAll(fresh, before.fresh()::get);
-        asked = Optional.of(before.asked());
+        evaluatedTuples = Optional.of(before.asked());
         leftOutBefore = before.leftOut();
         stopped = before.stopped();
     }
 
     /// Returns each claim's evaluation count at the checkpoint, if the search was resumed.
-    Optional<ImmutableLongArray> asked() {
-        return asked;
+    public Optional<ImmutableLongArray> evaluatedTuples() {
+        return evaluatedTuples;
     }
 
     /// Counts a state that is blocked only by the clock bound.
-    void stop() {
+    void countClockBlocked() {
         stopped++;
     }
 
-    long stopped() {
+    public long stopped() {
         return stopped;
     }
 
     /// Returns the number of states that a constraint pruned since the search started or
     /// resumed.
-    long leftOut(int constraint) {
+    public long leftOut(int constraint) {
         return leftOut[constraint];
     }
 
@@ -118,11 +118,11 @@ final class RowCounts {
         return constraint < leftOutBefore.length() ? leftOutBefore.get(constraint) : 0;
     }
 
-    long visits(int row) {
+    public long visits(int row) {
         return row < visits.length ? visits[row] : 0;
     }
 
-    long fresh(int action) {
+    public long fresh(int action) {
         return fresh[action];
     }
 }

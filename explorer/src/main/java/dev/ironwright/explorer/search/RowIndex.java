@@ -23,11 +23,11 @@ import java.util.stream.IntStream;
 final class RowIndex {
 
     /// The maximum key width, chosen so that the lookup arrays stay in the CPU cache.
-    private static final int MOST_BITS = 14;
+    private static final int MAX_KEY_BITS = 14;
 
     private final PackedLayout layout;
     private final int slots;
-    private final RowCounts tally;
+    private final RowCounts rowCounts;
     private final Part[] parts;
     private final Bundle[] found;
     private final int[] ordinals;
@@ -55,7 +55,7 @@ final class RowIndex {
             word = words.isEmpty() ? 0 : words.getFirst().place;
             mask = words.isEmpty() ? 0 : words.getFirst().mask;
             others = words.stream().skip(1).toArray(Word[]::new);
-            bundles = new Counted[bits > MOST_BITS ? 0 : 1 << bits];
+            bundles = new Counted[bits > MAX_KEY_BITS ? 0 : 1 << bits];
         }
 
         int key(Chunk chunk, int index) {
@@ -71,9 +71,9 @@ final class RowIndex {
     /// offset in the key.
     private record Word(int place, long mask, int shift) {}
 
-    RowIndex(Tables tables, PackedLayout layout, RowCounts tally) {
+    RowIndex(Tables tables, PackedLayout layout, RowCounts rowCounts) {
         this.layout = layout;
-        this.tally = tally;
+        this.rowCounts = rowCounts;
         slots = tables.slots();
         var sources = tables.rowSources();
         found = new Bundle[sources.size()];
@@ -82,46 +82,46 @@ final class RowIndex {
     }
 
     /// Returns true if this index is valid for the layout and the current number of slots.
-    boolean suits(PackedLayout other, Tables tables) {
+    boolean supports(PackedLayout other, Tables tables) {
         return layout.alike(other) && slots == tables.slots();
     }
 
     private Part[] parts(List<RowSource> sources) {
         var all = new ArrayList<Part>();
         var together = new ArrayList<RowSource>();
-        var deciding = new BitSet();
+        var keySlots = new BitSet();
         int bits = 0;
         for (var source : sources) {
-            int more = moreBits(source, deciding);
-            if (bits + more > MOST_BITS && !together.isEmpty()) {
-                all.add(new Part(together, words(deciding), bits));
+            int more = moreBits(source, keySlots);
+            if (bits + more > MAX_KEY_BITS && !together.isEmpty()) {
+                all.add(new Part(together, words(keySlots), bits));
                 together.clear();
-                deciding.clear();
+                keySlots.clear();
                 bits = 0;
-                more = moreBits(source, deciding);
+                more = moreBits(source, keySlots);
             }
             together.add(source);
-            slots(source).forEach(deciding::set);
+            slots(source).forEach(keySlots::set);
             bits += more;
         }
         if (!together.isEmpty()) {
-            all.add(new Part(together, words(deciding), bits));
+            all.add(new Part(together, words(keySlots), bits));
         }
         return all.toArray(Part[]::new);
     }
 
     /// Returns the number of key bits that a source needs in addition to the given slots.
-    private int moreBits(RowSource source, BitSet deciding) {
-        return slots(source).filter(slot -> !deciding.get(slot)).map(layout::bits).sum();
+    private int moreBits(RowSource source, BitSet keySlots) {
+        return slots(source).filter(slot -> !keySlots.get(slot)).map(layout::bits).sum();
     }
 
     private static IntStream slots(RowSource source) {
         return IntStream.range(0, source.slots()).map(source::slot).distinct();
     }
 
-    private List<Word> words(BitSet deciding) {
+    private List<Word> words(BitSet keySlots) {
         var masks = new TreeMap<Integer, Long>();
-        deciding.stream()
+        keySlots.stream()
                 .filter(slot -> layout.bits(slot) > 0)
                 .forEach(
                         slot -> masks.merge(layout.word(slot), layout.mask(slot), (a, b) -> a | b));
@@ -190,13 +190,13 @@ final class RowIndex {
     }
 
     private void add(Counted bundle) {
-        tally.visit(bundle);
+        rowCounts.visit(bundle);
         add(bundle.rows);
     }
 
     private void add(@Nullable Row row) {
         if (row != null) {
-            tally.visit(row);
+            rowCounts.visit(row);
             add(row.alone());
         }
     }
@@ -222,7 +222,7 @@ final class RowIndex {
                 all.add(row);
             }
         }
-        var bundle = tally.newBundle(all);
+        var bundle = rowCounts.newBundle(all);
         part.bundles[key] = bundle;
         return bundle;
     }

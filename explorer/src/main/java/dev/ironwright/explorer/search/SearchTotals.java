@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
 
 /// The coverage and pruning statistics of a search, summed over all workers.
-interface SearchTotals {
+public interface SearchTotals {
 
     Coverage coverage();
 

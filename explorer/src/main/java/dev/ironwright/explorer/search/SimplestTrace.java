@@ -24,10 +24,10 @@ import java.util.Set;
 /// Repeats the breadth-first search, keeping the cheapest path for each state and last acting
 /// host. Ties are broken by values rather than ids, so the result does not depend on worker
 /// scheduling.
-final class SimplestTrace {
+public final class SimplestTrace {
 
     /// The state limit, since this pass can take as long as the original search.
-    static final int MOST = 200_000;
+    static final int MAX_STATES = 200_000;
 
     private static final Comparator<Link> BEST =
             Comparator.comparingInt(Link::cost)
@@ -44,18 +44,18 @@ final class SimplestTrace {
     private final Arrival next;
 
     private final Set<Long> seen = new HashSet<>();
-    private Map<Long, Place> level = new HashMap<>();
+    private Map<Long, Node> level = new HashMap<>();
     private int depth = 1;
 
     private final List<Link> ends = new ArrayList<>();
 
     /// Paths that end in a pruned state, used only if there are no others.
-    private final List<Link> endsBeyond = new ArrayList<>();
+    private final List<Link> prunedEnds = new ArrayList<>();
 
     private int states;
 
     /// @param length the number of states in a shortest trace with this outcome
-    SimplestTrace(Tables tables, Monitor monitor, ExecutionEnd ending, int length) {
+    public SimplestTrace(Tables tables, Monitor monitor, ExecutionEnd ending, int length) {
         this.tables = tables;
         this.monitor = monitor;
         this.ending = ending;
@@ -66,14 +66,14 @@ final class SimplestTrace {
 
     /// A state, with the cheapest path to it for each last acting host.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Place(long fingerprint, int[] state, Map<Integer, Link> best) {}
+    private record Node(long fingerprint, int[] state, Map<Integer, Link> best) {}
 
     /// The last step of a path, with the path's total cost.
     ///
     /// @param from the previous step; null at the initial state
     /// @param last the last acting host, or -1
     private record Link(
-            int cost, int faults, int last, @Nullable Link from, Place to, @Nullable Event by) {}
+            int cost, int faults, int last, @Nullable Link from, Node to, @Nullable Event by) {}
 
     private static long before(Link link) {
         return link.from == null ? 0 : link.from.to.fingerprint;
@@ -84,26 +84,26 @@ final class SimplestTrace {
     }
 
     /// Returns the simplest path, or empty if the state limit is exceeded.
-    Optional<Path> from(List<int[]> initial) {
+    public Optional<Path> from(List<int[]> initial) {
         for (var state : initial) {
-            var place = place(tables.fingerprint(state), state);
-            var begins = new Link(0, 0, -1, null, place, null);
+            var node = newNode(tables.fingerprint(state), state);
+            var begins = new Link(0, 0, -1, null, node, null);
             if (monitor.admits(Arrival.at(state))) {
-                place.best.put(-1, begins);
-                level.put(place.fingerprint, place);
-            } else if (ending instanceof ExecutionEnd.Breaks && ends(place)) {
-                endsBeyond.add(begins);
+                node.best.put(-1, begins);
+                level.put(node.fingerprint, node);
+            } else if (ending instanceof ExecutionEnd.Violates && ends(node)) {
+                prunedEnds.add(begins);
             }
         }
         seen.addAll(level.keySet());
-        while (depth < length && states <= MOST) {
+        while (depth < length && states <= MAX_STATES) {
             expandLevel();
         }
-        if (states > MOST) {
+        if (states > MAX_STATES) {
             return Optional.empty();
         }
         level.values().stream().filter(this::ends).forEach(it -> ends.addAll(it.best.values()));
-        return (ends.isEmpty() ? endsBeyond : ends).stream().min(ENDS).map(this::path);
+        return (ends.isEmpty() ? prunedEnds : ends).stream().min(ENDS).map(this::path);
     }
 
     private static final Comparator<Link> ENDS =
@@ -113,35 +113,35 @@ final class SimplestTrace {
                     .thenComparingInt(Link::last)
                     .thenComparing(BEST);
 
-    private Place place(long fingerprint, int[] state) {
+    private Node newNode(long fingerprint, int[] state) {
         states++;
-        return new Place(fingerprint, state.clone(), new HashMap<>());
+        return new Node(fingerprint, state.clone(), new HashMap<>());
     }
 
-    private boolean ends(Place place) {
+    private boolean ends(Node node) {
         return switch (ending) {
-            case ExecutionEnd.Stuck _ -> ExecutionEnd.isStuck(tables, monitor, place.state);
-            case ExecutionEnd.Meets(var goal) -> monitor.meets(goal, Arrival.at(place.state));
-            case ExecutionEnd.Breaks(var claim) ->
-                    length == 1 && monitor.breaks(claim, Arrival.at(place.state));
+            case ExecutionEnd.Deadlock _ -> ExecutionEnd.isDeadlock(tables, monitor, node.state);
+            case ExecutionEnd.ReachesGoal(var goal) -> monitor.meets(goal, Arrival.at(node.state));
+            case ExecutionEnd.Violates(var claim) ->
+                    length == 1 && monitor.breaks(claim, Arrival.at(node.state));
         };
     }
 
     private void expandLevel() {
-        var after = new HashMap<Long, Place>();
-        boolean last = depth == length - 1 && ending instanceof ExecutionEnd.Breaks;
-        for (var place : level.values()) {
-            int n = tables.rowsOf(place.state, rows);
+        var after = new HashMap<Long, Node>();
+        boolean last = depth == length - 1 && ending instanceof ExecutionEnd.Violates;
+        for (var node : level.values()) {
+            int n = tables.rowsOf(node.state, rows);
             for (int r = 0; r < n; r++) {
                 for (int t = 0; t < rows[r].size(); t++) {
                     if (last) {
-                        tryToEnd(place, rows[r], t);
+                        tryToEnd(node, rows[r], t);
                     } else {
-                        goOn(place, rows[r], t, after);
+                        extend(node, rows[r], t, after);
                     }
                 }
             }
-            if (states > MOST) {
+            if (states > MAX_STATES) {
                 return;
             }
         }
@@ -149,44 +149,50 @@ final class SimplestTrace {
         depth++;
     }
 
-    private void tryToEnd(Place place, Row row, int transition) {
-        tables.apply(place.state, row, transition, next);
-        if (ending instanceof ExecutionEnd.Breaks(var claim) && monitor.breaks(claim, next)) {
+    private void tryToEnd(Node node, Row row, int transition) {
+        tables.apply(node.state, row, transition, next);
+        if (ending instanceof ExecutionEnd.Violates(var claim) && monitor.breaks(claim, next)) {
             boolean within = monitor.admits(next);
-            var end = place(tables.fingerprint(next.state()), next.state());
-            link(place, end, row.event(transition));
-            (within ? ends : endsBeyond).addAll(end.best.values());
+            var end = newNode(tables.fingerprint(next.state()), next.state());
+            link(node, end, row.event(transition));
+            (within ? ends : prunedEnds).addAll(end.best.values());
         }
     }
 
-    private void goOn(Place place, Row row, int transition, Map<Long, Place> after) {
-        long fingerprint = place.fingerprint + tables.change(place.state, row, transition);
+    private void extend(Node node, Row row, int transition, Map<Long, Node> after) {
+        long fingerprint = node.fingerprint + tables.change(node.state, row, transition);
         var known = after.get(fingerprint);
         if (known == null) {
             if (!seen.add(fingerprint)) {
                 return;
             }
-            tables.apply(place.state, row, transition, next);
+            tables.apply(node.state, row, transition, next);
             if (!monitor.admits(next)) {
                 return;
             }
-            known = place(fingerprint, next.state());
+            known = newNode(fingerprint, next.state());
             after.put(fingerprint, known);
         }
-        link(place, known, row.event(transition));
+        link(node, known, row.event(transition));
     }
 
-    private void link(Place from, Place to, Event event) {
+    private void link(Node from, Node to, Event event) {
         int host =
                 event.step() instanceof Step.Taken taken
                         ? tables.instance().indexOf(taken.host())
                         : -1;
         int fault = event.step().isFault() ? 1 : 0;
-        for (var way : from.best.values()) {
-            int last = host < 0 ? way.last : host;
-            int change = way.last >= 0 && last != way.last ? 1 : 0;
+        for (var prefix : from.best.values()) {
+            int last = host < 0 ? prefix.last : host;
+            int change = prefix.last >= 0 && last != prefix.last ? 1 : 0;
             var link =
-                    new Link(way.cost + change + fault, way.faults + fault, last, way, to, event);
+                    new Link(
+                            prefix.cost + change + fault,
+                            prefix.faults + fault,
+                            last,
+                            prefix,
+                            to,
+                            event);
             to.best.merge(last, link, (one, other) -> BEST.compare(one, other) <= 0 ? one : other);
         }
     }

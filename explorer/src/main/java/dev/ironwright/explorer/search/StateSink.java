@@ -1,7 +1,7 @@
 package dev.ironwright.explorer.search;
 
 /// Receives the new states that a search worker discovers.
-interface StateSink {
+public interface StateSink {
 
     /// Returns true on the first visit to a state. Depth-limited searches can revisit states.
     default boolean isFirst(long fingerprint) {

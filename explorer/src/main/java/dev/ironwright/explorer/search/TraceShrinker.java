@@ -22,10 +22,10 @@ import java.util.Optional;
 /// debugging, which removes progressively smaller ranges of steps. After each removal, the
 /// steps that are still enabled are replayed from the initial state and all claims are checked
 /// again.
-final class TraceShrinker {
+public final class TraceShrinker {
 
     /// The maximum total number of replayed steps.
-    private static final long MOST = 2_000_000;
+    private static final long MAX_STEPS = 2_000_000;
 
     private final Tables tables;
     private final Monitor monitor;
@@ -34,7 +34,7 @@ final class TraceShrinker {
     private final Arrival next;
     private long tried;
 
-    TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd ending) {
+    public TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd ending) {
         this.tables = tables;
         this.monitor = monitor;
         this.ending = ending;
@@ -61,31 +61,31 @@ final class TraceShrinker {
     }
 
     /// Returns the shortest path found, which may equal the original.
-    Path shrink(Path path) {
+    public Path shrink(Path path) {
         var best = shortcut(path);
         int before;
         do {
             before = best.events().size();
-            best = shortcut(leaveOut(best));
-        } while (best.events().size() < before && tried < MOST);
+            best = shortcut(deltaDebug(best));
+        } while (best.events().size() < before && tried < MAX_STEPS);
         return best;
     }
 
-    private Path leaveOut(Path path) {
+    private Path deltaDebug(Path path) {
         var best = path;
         for (int run = Math.max(1, path.events().size() / 2); ; run = Math.max(1, run / 2)) {
             int size = best.events().size();
-            best = leaveOutRuns(best, run);
+            best = removeRanges(best, run);
             boolean settled = run == 1 && best.events().size() == size;
-            if (settled || tried >= MOST) {
+            if (settled || tried >= MAX_STEPS) {
                 return best;
             }
         }
     }
 
-    private Path leaveOutRuns(Path path, int run) {
+    private Path removeRanges(Path path, int run) {
         var best = path;
-        for (int to = best.events().size(); to > 0 && tried < MOST; to -= run) {
+        for (int to = best.events().size(); to > 0 && tried < MAX_STEPS; to -= run) {
             int end = Math.min(to, best.events().size());
             best = without(best, Math.max(0, end - run), end).orElse(best);
         }
@@ -99,12 +99,12 @@ final class TraceShrinker {
                 wanted.add(Wanted.of(path.events().get(i)));
             }
         }
-        return follow(path.states().getFirst(), wanted)
+        return replay(path.states().getFirst(), wanted)
                 .filter(shorter -> shorter.events().size() < path.events().size());
     }
 
     /// Replays the steps that are enabled until the required outcome is reached.
-    private Optional<Path> follow(int[] initial, List<Wanted> wanted) {
+    private Optional<Path> replay(int[] initial, List<Wanted> wanted) {
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states().add(initial);
         var first = Arrival.at(initial);
@@ -138,10 +138,11 @@ final class TraceShrinker {
 
     private boolean endsHere(Arrival last) {
         return switch (ending) {
-            case ExecutionEnd.Breaks(var claim) -> monitor.breaks(claim, last);
-            case ExecutionEnd.Meets(var goal) -> monitor.admits(last) && monitor.meets(goal, last);
-            case ExecutionEnd.Stuck _ ->
-                    monitor.admits(last) && ExecutionEnd.isStuck(tables, monitor, last.state());
+            case ExecutionEnd.Violates(var claim) -> monitor.breaks(claim, last);
+            case ExecutionEnd.ReachesGoal(var goal) ->
+                    monitor.admits(last) && monitor.meets(goal, last);
+            case ExecutionEnd.Deadlock _ ->
+                    monitor.admits(last) && ExecutionEnd.isDeadlock(tables, monitor, last.state());
         };
     }
 

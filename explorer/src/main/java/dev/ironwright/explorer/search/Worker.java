@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /// Successors are first computed as fingerprints only, and looked up in the visited set in
 /// batches, so that cache misses overlap. Only new successors are built. A duplicate causes no
 /// allocation.
-class Worker {
+public class Worker {
 
     private static final int BATCH = 512;
 
@@ -33,7 +33,7 @@ class Worker {
     private static final int PARENT_IDS = 1 << 22;
 
     /// The minimum chunk size that justifies building a [RowIndex].
-    private static final int FEW = 64;
+    private static final int MIN_INDEXED_CHUNK = 64;
 
     private static final PackedLayout UNPACKED = new PackedLayout(new int[0]);
 
@@ -45,19 +45,19 @@ class Worker {
     private @Nullable RowIndex index;
     private @Nullable RowIndex plain;
     final int[][] parents;
-    final long[] numbers;
+    protected final long[] numbers;
     private int parentCount;
-    final Arrival next;
-    final Candidates candidates = new Candidates(2 * BATCH);
+    protected final Arrival next;
+    protected final Candidates candidates = new Candidates(2 * BATCH);
 
     /// Receives new states. Must be set before the first expansion.
     @SuppressWarnings("NullAway.Init")
-    StateSink out;
+    private StateSink out;
 
     /// True if this monitor has already checked every state that is expanded.
-    private boolean expandsWhatIsJudged = true;
+    private boolean parentsChecked = true;
 
-    private final RowCounts tally;
+    private final RowCounts rowCounts;
     private final AtomicLong generated = new AtomicLong();
     private final AtomicLong distinct = new AtomicLong();
     private final AtomicLong expanded = new AtomicLong();
@@ -65,7 +65,7 @@ class Worker {
     private final boolean watchesSteps;
     private final boolean commutes;
 
-    Worker(
+    public Worker(
             Tables tables,
             Monitor monitor,
             VisitedSet visited,
@@ -82,19 +82,19 @@ class Worker {
         parents = new int[Math.clamp(PARENT_IDS / tables.width(), 1, PARENTS)][tables.width()];
         numbers = new long[parents.length];
         next = new Arrival(tables.width());
-        tally = new RowCounts(tables);
+        rowCounts = new RowCounts(tables);
     }
 
     /// Expands chunks until the level is exhausted or the search is stopped.
     ///
     /// @param level supplies the chunks, then null
     /// @return a layout for the next level
-    PackedLayout expand(
-            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier goOn) {
+    public PackedLayout expand(
+            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
         out = writer;
         for (var chunk = level.get(); chunk != null; chunk = level.get()) {
             expand(chunk);
-            if (!goOn.getAsBoolean()) {
+            if (!proceed.getAsBoolean()) {
                 break;
             }
         }
@@ -104,7 +104,7 @@ class Worker {
     /// Expands one state.
     ///
     /// @param state its vector; trailing zero slots may be omitted
-    void expand(int[] state, long fingerprint, long number, StateSink into) {
+    public void expand(int[] state, long fingerprint, long number, StateSink into) {
         out = into;
         var found = plainIndex();
         int parent = parentCount++;
@@ -113,7 +113,7 @@ class Worker {
         numbers[parent] = number;
         try {
             found.find(parents[parent]);
-            take(found, parent, fingerprint, 0);
+            generateSuccessors(found, parent, fingerprint, 0);
         } catch (MistakeException e) {
             failed(e, parent, -1);
         }
@@ -122,12 +122,17 @@ class Worker {
         expanded.addAndGet(1);
     }
 
+    /// Sets the sink for the new states that [#expand(Chunk)] finds.
+    public final void writeTo(StateSink sink) {
+        out = sink;
+    }
+
     /// Expands all states of a chunk.
-    final void expand(Chunk chunk) {
+    public final void expand(Chunk chunk) {
         var known = index;
         boolean packed =
-                chunk.size() >= tables.optimizations().threshold(FEW, 1)
-                        || known != null && known.suits(chunk.layout(), tables);
+                chunk.size() >= tables.optimizations().threshold(MIN_INDEXED_CHUNK, 1)
+                        || known != null && known.supports(chunk.layout(), tables);
         var found = packed ? indexFor(chunk.layout()) : plainIndex();
         for (int i = 0; i < chunk.size(); i++) {
             int parent = parentCount++;
@@ -139,7 +144,7 @@ class Worker {
                 } else {
                     found.find(parents[parent]);
                 }
-                take(found, parent, chunk.fingerprint(i), chunk.asleep(i));
+                generateSuccessors(found, parent, chunk.fingerprint(i), chunk.asleep(i));
             } catch (MistakeException e) {
                 failed(e, parent, -1);
             }
@@ -154,8 +159,8 @@ class Worker {
 
     private RowIndex indexFor(PackedLayout layout) {
         var known = index;
-        if (known == null || !known.suits(layout, tables)) {
-            known = new RowIndex(tables, layout, tally);
+        if (known == null || !known.supports(layout, tables)) {
+            known = new RowIndex(tables, layout, rowCounts);
             index = known;
         }
         return known;
@@ -164,43 +169,43 @@ class Worker {
     /// Returns the index for unpacked states.
     private RowIndex plainIndex() {
         var known = plain;
-        if (known == null || !known.suits(UNPACKED, tables)) {
-            known = new RowIndex(tables, UNPACKED, tally);
+        if (known == null || !known.supports(UNPACKED, tables)) {
+            known = new RowIndex(tables, UNPACKED, rowCounts);
             plain = known;
         }
         return known;
     }
 
-    private void take(RowIndex found, int parent, long fingerprint, long asleep) {
+    private void generateSuccessors(RowIndex found, int parent, long fingerprint, long asleep) {
         var state = parents[parent];
-        begin(state);
-        long own = known(parent, fingerprint);
+        beforeExpansion(state);
+        long own = currentKey(parent, fingerprint);
         int context = watchesSteps ? monitor.stepContext(state) : Monitor.NONE;
         boolean atRest = watchesSteps && monitor.rightAtRest(context, state);
         for (int i = 0; i < found.count(); i++) {
             var bundle = found.bundle(i);
             int ordinal = found.ordinal(i);
             if (watchesSteps) {
-                watchSteps(parent, context, atRest, bundle, ordinal);
+                checkSteps(parent, context, atRest, bundle, ordinal);
             }
             collect(parent, bundle, ordinal, own, asleep);
         }
         if (deadlock && !found.progresses() && !monitor.isFinal(state)) {
             if (tables.waitsForClocks(state)) {
-                tally.stop();
+                rowCounts.countClockBlocked();
             } else {
-                findings.stuck(numbers[parent]);
+                findings.deadlock(numbers[parent]);
             }
         }
     }
 
     /// Returns the state's current key, which may differ from its checkpointed key.
-    long known(int parent, long saved) {
+    protected long currentKey(int parent, long saved) {
         return saved;
     }
 
     /// Called before the successors of a state are generated.
-    void begin(int[] state) {}
+    protected void beforeExpansion(int[] state) {}
 
     /// Adds the successors of a bundle's moves to the candidates.
     private void collect(int parent, Bundle rows, int ordinal, long fingerprint, long asleep) {
@@ -219,7 +224,7 @@ class Worker {
 
     /// Returns the successor's fingerprint, or the parent's if the move changes nothing or is
     /// pruned.
-    long successor(int parent, Bundle rows, int move, long fingerprint) {
+    protected long successor(int parent, Bundle rows, int move, long fingerprint) {
         long found = fingerprint + rows.change(move);
         return rows.isOpen(move)
                 ? found
@@ -228,33 +233,33 @@ class Worker {
                 : found;
     }
 
-    private void watchSteps(int parent, int context, boolean atRest, Bundle rows, int ordinal) {
+    private void checkSteps(int parent, int context, boolean atRest, Bundle rows, int ordinal) {
         for (int r = 0; r < rows.rows(); r++) {
             int first = ordinal + rows.ordinal(r);
             if (atRest) {
-                watchChanges(parent, context, rows.row(r), first);
+                checkChangingSteps(parent, context, rows.row(r), first);
             } else {
-                watchSteps(parent, rows.row(r), first);
+                checkSteps(parent, rows.row(r), first);
             }
         }
     }
 
-    private void watchSteps(int parent, Row row, int ordinal) {
+    private void checkSteps(int parent, Row row, int ordinal) {
         for (int t = 0; t < row.size(); t++) {
             tables.apply(parents[parent], row, t, next);
-            var _ = watchStep(parent, ordinal + t, false);
+            var _ = checkStep(parent, ordinal + t, false);
         }
     }
 
-    /// Like [#watchSteps], but skips stuttering steps and those cached as valid in this
+    /// Like [#checkSteps], but skips stuttering steps and those cached as valid in this
     /// context.
-    private void watchChanges(int parent, int context, Row row, int ordinal) {
+    private void checkChangingSteps(int parent, int context, Row row, int ordinal) {
         for (int i = 0; i < row.moving(); i++) {
             int t = row.moving(i);
             int event = row.event(t).id();
             if (context == Monitor.NONE || !monitor.knownRight(context, event)) {
                 tables.apply(parents[parent], row, t, next);
-                if (watchStep(parent, ordinal + t, true) && context != Monitor.NONE) {
+                if (checkStep(parent, ordinal + t, true) && context != Monitor.NONE) {
                     monitor.right(context, event);
                 }
             }
@@ -262,7 +267,7 @@ class Worker {
     }
 
     /// Returns false if the step to [#next] violates a claim or its evaluation fails.
-    private boolean watchStep(int parent, int ordinal, boolean fromRest) {
+    private boolean checkStep(int parent, int ordinal, boolean fromRest) {
         try {
             int claim = fromRest ? monitor.changeViolation(next) : monitor.stepViolation(next);
             if (claim != Monitor.NONE) {
@@ -309,18 +314,18 @@ class Worker {
         var row = candidates.row(candidate);
         tables.apply(parents[parent], row, transition, next);
         if (!monitor.admits(next)) {
-            lookBeyond(candidate);
+            checkPrunedState(candidate);
             return;
         }
         distinct.setRelease(distinct.getPlain() + 1);
-        tally.fresh(row, transition);
-        watch(keep(candidate));
+        rowCounts.fresh(row, transition);
+        checkInvariants(store(candidate));
     }
 
     /// Checks claims in a state that a constraint prunes. It is neither stored nor counted as
     /// distinct.
-    private void lookBeyond(int candidate) {
-        leaveOut(candidate);
+    private void checkPrunedState(int candidate) {
+        countPruned(candidate);
         int claim = monitor.violation(next);
         if (claim != Monitor.NONE) {
             long from = numbers[candidates.parent(candidate)];
@@ -329,15 +334,15 @@ class Worker {
     }
 
     /// Counts a state that a constraint prunes.
-    void leaveOut(int candidate) {
+    protected void countPruned(int candidate) {
         if (out.isFirst(candidates.batch().fingerprint(candidate))) {
-            tally.leaveOut(next, monitor);
+            rowCounts.countPruned(next, monitor);
         }
     }
 
     /// Stores the new state and returns its number.
-    long keep(int candidate) {
-        return add(candidate, asleep(candidates.row(candidate)), next.state());
+    protected long store(int candidate) {
+        return add(candidate, sleepSet(candidates.row(candidate)), next.state());
     }
 
     /// Adds the new state, or its representative, to the next level.
@@ -349,12 +354,12 @@ class Worker {
     }
 
     /// Returns the sleep set of the new state, which a transition of this row produced.
-    final long asleep(Row row) {
+    protected final long sleepSet(Row row) {
         return commutes ? commuting.asleep(row, next) : 0;
     }
 
-    private void watch(long number) {
-        int claim = expandsWhatIsJudged ? monitor.nextViolation(next) : monitor.violation(next);
+    private void checkInvariants(long number) {
+        int claim = parentsChecked ? monitor.nextViolation(next) : monitor.violation(next);
         if (claim != Monitor.NONE) {
             findings.broken(claim, monitor, next, number, -1);
         }
@@ -362,37 +367,37 @@ class Worker {
     }
 
     /// Returns the goals that the new state satisfies. Goals reached earlier may be omitted.
-    long goals() {
+    protected long goals() {
         return monitor.goals(next);
     }
 
     /// Declares that this monitor may not have checked the expanded states, as with restored or
     /// permuted states.
-    final void expandOthers() {
-        expandsWhatIsJudged = false;
+    public final void assumeUncheckedParents() {
+        parentsChecked = false;
     }
 
     /// Restores the counters from a checkpoint.
-    void restore(Counts counts) {
+    public void restore(Counts counts) {
         generated.set(counts.generated());
         distinct.set(counts.distinct());
         expanded.set(counts.expanded());
-        tally.restore(counts);
+        rowCounts.restore(counts);
     }
 
-    long generated() {
+    public long generated() {
         return generated.getAcquire();
     }
 
-    long distinct() {
+    public long distinct() {
         return distinct.getAcquire();
     }
 
-    long expanded() {
+    public long expanded() {
         return expanded.getAcquire();
     }
 
-    RowCounts tally() {
-        return tally;
+    public RowCounts counts() {
+        return rowCounts;
     }
 }

@@ -26,24 +26,24 @@ public final class WorkerPool implements AutoCloseable {
     private final Tables tables;
     private final Plan plan;
     private final ExecutorService threads;
-    private final Runnable atRest;
+    private final Runnable onTermination;
 
     /// The number of unfinished tasks, plus one until the pool is closed.
     private final AtomicInteger busy = new AtomicInteger(1);
 
-    /// @param atRest runs once the pool is closed and all tasks have finished; never runs if a
+    /// @param onTermination runs once the pool is closed and all tasks have finished; never runs if a
     ///   step hangs
-    public WorkerPool(Tables tables, Plan plan, Runnable atRest) {
+    public WorkerPool(Tables tables, Plan plan, Runnable onTermination) {
         this.tables = tables;
         this.plan = plan;
-        this.atRest = atRest;
+        this.onTermination = onTermination;
         threads =
                 Executors.newFixedThreadPool(
                         plan.workers(),
                         Thread.ofPlatform().daemon().name("explorer-", 0).factory());
     }
 
-    <T> CompletableFuture<T> start(Callable<T> task) {
+    public <T> CompletableFuture<T> start(Callable<T> task) {
         var done = new CompletableFuture<T>();
         busy.incrementAndGet();
         threads.execute(() -> {
@@ -70,24 +70,24 @@ public final class WorkerPool implements AutoCloseable {
 
     private void leave() {
         if (busy.decrementAndGet() == 0) {
-            atRest.run();
+            onTermination.run();
         }
     }
 
     /// Runs a task on one of the threads and waits for it.
-    <T> T call(Callable<T> task, Runnable tick) {
+    public <T> T call(Callable<T> task, Runnable tick) {
         return await(start(task), tick);
     }
 
     /// Runs a task without a result on one of the threads and waits for it.
-    void run(Runnable task, Runnable tick) {
+    public void run(Runnable task, Runnable tick) {
         var _ = call(Executors.callable(task), tick);
     }
 
     /// Waits for a task, calling `tick` every 100 ms.
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
-    <T> T await(CompletableFuture<T> task, Runnable tick) {
+    public <T> T await(CompletableFuture<T> task, Runnable tick) {
         while (true) {
             try {
                 return task.get(TICK_MILLIS, TimeUnit.MILLISECONDS);

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Sums the coverage and pruning counters of the worker threads in one process.
-record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implements SearchTotals {
+public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
+        implements SearchTotals {
 
     @Override
     public Coverage coverage() {
@@ -23,22 +24,22 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
 
     @Override
     public long stopped() {
-        return workers.stream().mapToLong(worker -> worker.tally().stopped()).sum();
+        return workers.stream().mapToLong(worker -> worker.counts().stopped()).sum();
     }
 
     /// A resumed search may prune the same states again, so the larger count is reported as a
     /// lower bound.
     @Override
     public Edge.LeftOut leftOut(int constraint) {
-        long now = workers.stream().mapToLong(w -> w.tally().leftOut(constraint)).sum();
-        var first = workers.getFirst().tally();
+        long now = workers.stream().mapToLong(w -> w.counts().leftOut(constraint)).sum();
+        var first = workers.getFirst().counts();
         long before = first.leftOutBefore(constraint);
         var name = tables.instance().model().claims().get(constraint).name();
-        return new Edge.LeftOut(name, Math.max(now, before), first.asked().isPresent());
+        return new Edge.LeftOut(name, Math.max(now, before), first.evaluatedTuples().isPresent());
     }
 
     private List<Coverage.ActionCoverage> actionCoverage() {
-        workers.forEach(worker -> worker.tally().settle());
+        workers.forEach(worker -> worker.counts().flushBundles());
         var types = tables.instance().model().actions();
         var actions = tables.instance().actions();
         var enabled = new long[types.size()];
@@ -47,7 +48,7 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
         for (int id = 0; id < tables.rowCount(); id++) {
             var use = tables.useOfRow(id);
             int rowId = id;
-            long visits = workers.stream().mapToLong(w -> w.tally().visits(rowId)).sum();
+            long visits = workers.stream().mapToLong(w -> w.counts().visits(rowId)).sum();
             use.enabled().forEach(action -> enabled[action] += visits);
             for (int i = 0; i < use.skipped().length(); i += 2) {
                 int action = use.skipped().get(i);
@@ -58,7 +59,7 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
         var coverage = new ArrayList<Coverage.ActionCoverage>();
         for (int action = 0; action < types.size(); action++) {
             int place = action;
-            long fresh = workers.stream().mapToLong(w -> w.tally().fresh(place)).sum();
+            long fresh = workers.stream().mapToLong(w -> w.counts().fresh(place)).sum();
             coverage.add(
                     new Coverage.ActionCoverage(
                             types.get(action).name(), enabled[action], fresh, skipped.get(action)));
@@ -68,10 +69,10 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
 
     private List<Coverage.ClaimCoverage> claimCoverage() {
         var claims = tables.instance().model().claims();
-        var tuples = asked();
+        var tuples = evaluatedTuples();
         var premises = monitor.premises();
         // Checkpoints do not store premise counts.
-        boolean whole = workers.getFirst().tally().asked().isEmpty();
+        boolean whole = workers.getFirst().counts().evaluatedTuples().isEmpty();
         var coverage = new ArrayList<Coverage.ClaimCoverage>();
         for (int claim = 0; claim < claims.size(); claim++) {
             coverage.add(
@@ -91,9 +92,9 @@ record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers) implem
 
     /// Returns the number of tuples evaluated for each claim. After a resume this is a lower
     /// bound, because some tuples are evaluated again.
-    ImmutableLongArray asked() {
+    public ImmutableLongArray evaluatedTuples() {
         var now = monitor.tuples();
-        var before = workers.getFirst().tally().asked().orElse(ImmutableLongArray.of());
+        var before = workers.getFirst().counts().evaluatedTuples().orElse(ImmutableLongArray.of());
         for (int claim = 0; claim < before.length(); claim++) {
             now[claim] = Math.max(now[claim], before.get(claim));
         }

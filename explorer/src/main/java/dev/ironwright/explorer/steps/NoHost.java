@@ -22,7 +22,8 @@ public record NoHost(Instance instance) implements Local {
 
     @Override
     public List<HostId> hosts(Class<?> role) {
-        throw new IllegalArgumentException("the model has no hosts, so it has no role " + role.getSimpleName());
+        throw new IllegalArgumentException(
+                "the model has no hosts, so it has no role " + role.getSimpleName());
     }
 
     @Override

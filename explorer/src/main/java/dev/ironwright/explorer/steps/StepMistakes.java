@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.steps;
 
 import static java.util.stream.Collectors.joining;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Outcome.Move;
@@ -22,8 +23,10 @@ public final class StepMistakes {
         if (!move.sent().isEmpty() || move.shared().isPresent()) {
             throw Mistake.malformed(
                     action.action().getClass(),
-                    "`send` and `write` require a host, but are used by the shared action " + action.type().name(),
-                    "Pass the new shared variables to `to`, and send packets from a" + " host's action.");
+                    "`send` and `write` require a host, but are used by the shared action "
+                            + action.type().name(),
+                    "Pass the new shared variables to `to`, and send packets from a"
+                            + " host's action.");
         }
     }
 
@@ -34,7 +37,8 @@ public final class StepMistakes {
                         Mistake.Site.of(action.action().getClass(), "step"),
                         "a packet is sent to %s, which does not exist; the hosts are %s"
                                 .formatted(send.to(), hosts),
-                        "Take host ids from `at`, from packets or from action" + " parameters instead of computing them.")
+                        "Take host ids from `at`, from packets or from action"
+                                + " parameters instead of computing them.")
                 .asException();
     }
 
@@ -48,10 +52,16 @@ public final class StepMistakes {
         return switch (outcome) {
             case Outcome.Skip<?>(var reason) -> "skip(\"%s\")".formatted(reason);
             case Outcome.Stay<?> _ -> "stay()";
-            case Outcome.OneOf<?>(var moves) -> moves.stream().map(StepMistakes::describe).collect(joining(", ", "oneOf(", ")"));
-            case Move<?> move -> "to(%s)".formatted(move.next())
-                + move.sent().stream().map(it -> ".send(%s, %s)".formatted(it.to(), it.message())).collect(joining())
-                + move.shared().map(it -> ".write(%s)".formatted(it)).orElse("");
+            case Outcome.OneOf<?>(var moves) ->
+                    moves.stream()
+                            .map(StepMistakes::describe)
+                            .collect(joining(", ", "oneOf(", ")"));
+            case Move<?> move ->
+                    "to(%s)".formatted(move.next())
+                            + move.sent().stream()
+                                    .map(it -> ".send(%s, %s)".formatted(it.to(), it.message()))
+                                    .collect(joining())
+                            + move.shared().map(it -> ".write(%s)".formatted(it)).orElse("");
         };
     }
 }

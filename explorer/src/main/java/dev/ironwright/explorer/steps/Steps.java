@@ -106,9 +106,7 @@ public final class Steps {
                 ghost,
                 "after",
                 step,
-                () ->
-                        Objects.requireNonNull(
-                                ghost.after(asSeen(step)), "`after` returned null"));
+                () -> Objects.requireNonNull(ghost.after(asSeen(step)), "`after` returned null"));
     }
 
     private static Ghost.HostStep asSeen(Step.Taken step) {
@@ -131,7 +129,8 @@ public final class Steps {
                                                 StepMistakes.detail(thrown)),
                                 UsualCause.of(
                                         thrown,
-                                        "Return `this` for steps that the ghost" + " variables do not track.")));
+                                        "Return `this` for steps that the ghost"
+                                                + " variables do not track.")));
     }
 
     private Mistake threw(Action<?> action, Mistake.Site at, Throwable thrown) {
@@ -149,7 +148,8 @@ public final class Steps {
                         ? "Check for infinite recursion."
                         : UsualCause.of(
                                 thrown,
-                                "A guard may be missing. Return skip(\"…\") in states" + " where the action does not apply.");
+                                "A guard may be missing. Return skip(\"…\") in states"
+                                        + " where the action does not apply.");
         return new Mistake(
                 Mistake.Kind.STEP_THREW,
                 new Mistake.Site(type, at.member(), line, at.action(), at.state()),
@@ -190,7 +190,8 @@ public final class Steps {
                                 thrown.getClass().getSimpleName(),
                                 frame.getMethodName(),
                                 StepMistakes.detail(thrown)),
-                UsualCause.of(thrown, "Make the method handle every value that the model can reach."));
+                UsualCause.of(
+                        thrown, "Make the method handle every value that the model can reach."));
     }
 
     private Mistake.Site site(Action<?> action, Object state, Local at) {

@@ -16,7 +16,7 @@ public final class Chunk {
     private final int number;
     private final PackedLayout layout;
     private final int stride;
-    private final long[] ways;
+    private final long[] predecessors;
     private long[] packed;
     private int size;
 
@@ -25,18 +25,18 @@ public final class Chunk {
         this(number, layout, new long[CAPACITY], new long[16 * (STATE + layout.words())], 0);
     }
 
-    private Chunk(int number, PackedLayout layout, long[] ways, long[] packed, int size) {
+    private Chunk(int number, PackedLayout layout, long[] predecessors, long[] packed, int size) {
         this.number = number;
         this.layout = layout;
-        this.ways = ways;
+        this.predecessors = predecessors;
         this.packed = packed;
         this.size = size;
         stride = STATE + layout.words();
     }
 
     /// A chunk whose states were packed before.
-    static Chunk of(int number, PackedLayout layout, long[] ways, long[] packed) {
-        return new Chunk(number, layout, ways, packed, ways.length);
+    static Chunk of(int number, PackedLayout layout, long[] predecessors, long[] packed) {
+        return new Chunk(number, layout, predecessors, packed, predecessors.length);
     }
 
     /// Deserializes a chunk.
@@ -76,8 +76,8 @@ public final class Chunk {
     }
 
     /// Sets the [Predecessor] link of the most recently added state.
-    public void reached(long way) {
-        ways[size - 1] = way;
+    public void reached(long link) {
+        predecessors[size - 1] = link;
     }
 
     /// Reads a state into a vector that holds 0 beyond the slots in use.
@@ -100,8 +100,8 @@ public final class Chunk {
     }
 
     /// Returns a state's [Predecessor] link.
-    public long way(int index) {
-        return ways[index];
+    public long predecessor(int index) {
+        return predecessors[index];
     }
 
     /// The number of a state of this chunk among all states of a search.
@@ -123,7 +123,7 @@ public final class Chunk {
 
     /// Returns the approximate heap size in bytes.
     long bytes() {
-        return 64 + Long.BYTES * ((long) ways.length + packed.length);
+        return 64 + Long.BYTES * ((long) predecessors.length + packed.length);
     }
 
     /// The words of the states in use; the array may be longer.
@@ -132,8 +132,8 @@ public final class Chunk {
     }
 
     /// Returns the predecessor links. The array may have unused elements.
-    long[] ways() {
-        return ways;
+    long[] predecessors() {
+        return predecessors;
     }
 
     /// How many words each state takes, its fingerprint included.

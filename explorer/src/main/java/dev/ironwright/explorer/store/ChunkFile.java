@@ -41,12 +41,13 @@ final class ChunkFile implements AutoCloseable {
                             StandardOpenOption.DELETE_ON_CLOSE),
                     0);
         } catch (IOException e) {
-            throw new DiskException("cannot create a temporary file for states that do not fit in memory", e);
+            throw new DiskException(
+                    "cannot create a temporary file for states that do not fit in memory", e);
         }
     }
 
     /// Opens a persistent file and truncates it to `end` bytes.
-    static ChunkFile lasting(Path path, long end) {
+    static ChunkFile persistent(Path path, long end) {
         try {
             var channel =
                     FileChannel.open(
@@ -69,61 +70,62 @@ final class ChunkFile implements AutoCloseable {
 
     /// Appends a record and returns its offset.
     long append(ByteBuffer bytes) {
-        long place = end.getAndAdd(bytes.remaining());
+        long offset = end.getAndAdd(bytes.remaining());
         try {
-            long at = place;
+            long at = offset;
             while (bytes.hasRemaining()) {
                 at += channel.write(bytes, at);
             }
-            return place;
+            return offset;
         } catch (IOException e) {
             throw new DiskException("cannot write the state file " + path, e);
         }
     }
 
     /// Reads the record at the given offset.
-    ChunkRecord read(long place) {
-        var header = filled(place, ChunkRecord.HEADER);
+    ChunkRecord read(long offset) {
+        var header = readFully(offset, ChunkRecord.HEADER);
         int bytes = ChunkRecord.bodyBytes(header);
-        if (bytes < 0 || bytes > end.get() - place - ChunkRecord.HEADER) {
-            throw new DamageException("invalid record header in " + where(place));
+        if (bytes < 0 || bytes > end.get() - offset - ChunkRecord.HEADER) {
+            throw new DamageException("invalid record header in " + where(offset));
         }
-        return ChunkRecord.checked(header, filled(place + ChunkRecord.HEADER, bytes), where(place));
+        return ChunkRecord.checked(
+                header, readFully(offset + ChunkRecord.HEADER, bytes), where(offset));
     }
 
-    private String where(long place) {
-        return "%s at byte %d".formatted(path, place);
+    private String where(long offset) {
+        return "%s at byte %d".formatted(path, offset);
     }
 
-    private ByteBuffer filled(long place, int length) {
+    private ByteBuffer readFully(long offset, int length) {
         var bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         try {
             while (bytes.hasRemaining()) {
-                if (channel.read(bytes, place + bytes.position()) < 0) {
-                    throw new DamageException("unexpected end of " + where(place));
+                if (channel.read(bytes, offset + bytes.position()) < 0) {
+                    throw new DamageException("unexpected end of " + where(offset));
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the state file " + where(place), e);
+            throw new UncheckedIOException("cannot read the state file " + where(offset), e);
         }
         return bytes.flip();
     }
 
     /// Reads every record in the order written.
     void forEach(Visitor visitor, Consumer<Long> progress) {
-        long place = 0;
-        while (place < end.get()) {
-            var read = read(place);
-            visitor.visit(place, read);
-            place += ChunkRecord.HEADER + read.body().capacity();
-            progress.accept(place);
+        long offset = 0;
+        while (offset < end.get()) {
+            var read = read(offset);
+            visitor.visit(offset, read);
+            offset += ChunkRecord.HEADER + read.body().capacity();
+            progress.accept(offset);
         }
     }
 
     /// A callback that receives each record of the file and its offset.
     @FunctionalInterface
     interface Visitor {
-        void visit(long place, ChunkRecord read);
+        void visit(long offset, ChunkRecord read);
     }
 
     /// Syncs the file to disk.

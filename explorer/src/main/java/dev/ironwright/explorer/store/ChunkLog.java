@@ -16,37 +16,37 @@ public final class ChunkLog implements AutoCloseable {
 
     private static final long NOT_WRITTEN = -1;
 
-    private final boolean lasting;
-    private final long room;
+    private final boolean persistent;
+    private final long memoryBudget;
     private @Nullable ChunkFile file;
     private @Nullable Chunk[] chunks = new Chunk[64];
-    private long[] @Nullable [] ways = new long[64][];
-    private long[] places = new long[64];
+    private long[] @Nullable [] predecessors = new long[64][];
+    private long[] offsets = new long[64];
     private int count;
     private long held;
 
-    private ChunkLog(@Nullable ChunkFile file, long room) {
+    private ChunkLog(@Nullable ChunkFile file, long memoryBudget) {
         this.file = file;
-        this.room = room;
-        lasting = file != null;
-        Arrays.fill(places, NOT_WRITTEN);
+        this.memoryBudget = memoryBudget;
+        persistent = file != null;
+        Arrays.fill(offsets, NOT_WRITTEN);
     }
 
     /// Creates a log that is discarded when closed.
     ///
-    /// @param room the memory budget in bytes, beyond which chunks spill to a temporary file
-    public static ChunkLog temporary(long room) {
-        return new ChunkLog(null, room);
+    /// @param memoryBudget the memory budget in bytes, beyond which chunks spill to a temporary file
+    public static ChunkLog temporary(long memoryBudget) {
+        return new ChunkLog(null, memoryBudget);
     }
 
     /// Opens a log that writes every chunk to disk.
     ///
     /// @param end the length to which the file is truncated
     /// @param count the number of chunks allocated at that length
-    public static ChunkLog lasting(Path file, long end, int count, long room) {
-        var log = new ChunkLog(ChunkFile.lasting(file, end), room);
+    public static ChunkLog persistent(Path file, long end, int count, long memoryBudget) {
+        var log = new ChunkLog(ChunkFile.persistent(file, end), memoryBudget);
         log.count = count;
-        log.makeRoom();
+        log.ensureCapacity();
         return log;
     }
 
@@ -54,21 +54,22 @@ public final class ChunkLog implements AutoCloseable {
     ///
     /// @param progress receives the number of bytes read
     public void readAll(Consumer<Chunk> reader, Consumer<Long> progress) {
-        lastingFile()
+        requireFile()
                 .forEach(
-                        (place, read) -> {
+                        (offset, read) -> {
                             if (read.number() < 0 || read.number() >= count || !read.whole()) {
                                 throw new DamageException(
-                                        ("the state file contains an invalid chunk" + " (number %d of %d)")
+                                        ("the state file contains an invalid chunk"
+                                                        + " (number %d of %d)")
                                                 .formatted(read.number(), count));
                             }
-                            places[read.number()] = place;
+                            offsets[read.number()] = offset;
                             reader.accept(read.chunk());
                         },
                         progress);
     }
 
-    private ChunkFile lastingFile() {
+    private ChunkFile requireFile() {
         if (file == null) {
             throw new IllegalStateException("the state log has not been written to disk");
         }
@@ -78,18 +79,18 @@ public final class ChunkLog implements AutoCloseable {
     /// Allocates the next chunk.
     public synchronized Chunk begin(PackedLayout layout) {
         int number = count++;
-        makeRoom();
+        ensureCapacity();
         return new Chunk(number, layout);
     }
 
-    private void makeRoom() {
-        int length = places.length;
+    private void ensureCapacity() {
+        int length = offsets.length;
         if (count > length) {
             int larger = Math.max(2 * length, count);
             chunks = Arrays.copyOf(chunks, larger);
-            ways = Arrays.copyOf(ways, larger);
-            places = Arrays.copyOf(places, larger);
-            Arrays.fill(places, length, larger, NOT_WRITTEN);
+            predecessors = Arrays.copyOf(predecessors, larger);
+            offsets = Arrays.copyOf(offsets, larger);
+            Arrays.fill(offsets, length, larger, NOT_WRITTEN);
         }
     }
 
@@ -101,14 +102,14 @@ public final class ChunkLog implements AutoCloseable {
             return;
         }
         boolean inMemory = hold(chunk);
-        if (lasting || !inMemory) {
-            long place = writable().append(ChunkRecord.of(chunk));
-            wrote(chunk.number(), place);
+        if (persistent || !inMemory) {
+            long offset = writable().append(ChunkRecord.of(chunk));
+            wrote(chunk.number(), offset);
         }
     }
 
     private synchronized boolean hold(Chunk chunk) {
-        if (held + chunk.bytes() > room) {
+        if (held + chunk.bytes() > memoryBudget) {
             return false;
         }
         chunks[chunk.number()] = chunk;
@@ -123,19 +124,19 @@ public final class ChunkLog implements AutoCloseable {
         return file;
     }
 
-    private synchronized void wrote(int number, long place) {
-        places[number] = place;
+    private synchronized void wrote(int number, long offset) {
+        offsets[number] = offset;
     }
 
     /// Takes a chunk for expansion. Returns null if it is empty.
     public @Nullable Chunk take(int number) {
         var chunk = release(number);
         if (chunk == null) {
-            long place = placeOf(number);
-            return place == NOT_WRITTEN ? null : lastingFile().read(place).chunk();
+            long offset = offsetOf(number);
+            return offset == NOT_WRITTEN ? null : requireFile().read(offset).chunk();
         }
-        if (placeOf(number) == NOT_WRITTEN) {
-            keepWays(number, Arrays.copyOf(chunk.ways(), chunk.size()));
+        if (offsetOf(number) == NOT_WRITTEN) {
+            keepPredecessors(number, Arrays.copyOf(chunk.predecessors(), chunk.size()));
         }
         return chunk;
     }
@@ -149,24 +150,24 @@ public final class ChunkLog implements AutoCloseable {
         return chunk;
     }
 
-    private synchronized long placeOf(int number) {
-        return places[number];
+    private synchronized long offsetOf(int number) {
+        return offsets[number];
     }
 
     /// Retains predecessor links, reserving half of the memory budget for unexpanded states.
-    private void keepWays(int number, long[] ofChunk) {
-        if (holdWays(number, ofChunk)) {
+    private void keepPredecessors(int number, long[] ofChunk) {
+        if (holdPredecessors(number, ofChunk)) {
             return;
         }
-        wrote(number, writable().append(ChunkRecord.ofWays(number, ofChunk)));
+        wrote(number, writable().append(ChunkRecord.ofPredecessors(number, ofChunk)));
     }
 
-    private synchronized boolean holdWays(int number, long[] ofChunk) {
+    private synchronized boolean holdPredecessors(int number, long[] ofChunk) {
         long bytes = (long) Long.BYTES * ofChunk.length;
-        if (held + bytes > room / 2) {
+        if (held + bytes > memoryBudget / 2) {
             return false;
         }
-        ways[number] = ofChunk;
+        predecessors[number] = ofChunk;
         held += bytes;
         return true;
     }
@@ -174,26 +175,26 @@ public final class ChunkLog implements AutoCloseable {
     /// Returns the [Predecessor] link of the state with this number.
     ///
     /// @throws DamageException if the file is corrupt
-    public long way(long state) {
+    public long predecessor(long state) {
         int number = (int) (state / Chunk.CAPACITY);
         int index = (int) (state % Chunk.CAPACITY);
         synchronized (this) {
-            var known = ways[number];
+            var known = predecessors[number];
             if (known != null) {
                 return known[index];
             }
             var chunk = chunks[number];
             if (chunk != null) {
-                return chunk.way(index);
+                return chunk.predecessor(index);
             }
         }
-        var read = lastingFile().read(placeOf(number));
+        var read = requireFile().read(offsetOf(number));
         if (read.number() != number) {
             throw new DamageException(
                     "expected chunk %d in the state file, but found chunk %d"
                             .formatted(number, read.number()));
         }
-        return read.ways()[index];
+        return read.predecessors()[index];
     }
 
     /// Returns the number of allocated chunks.
@@ -203,7 +204,7 @@ public final class ChunkLog implements AutoCloseable {
 
     /// The bytes of memory that chunks take.
     public synchronized long memoryBytes() {
-        return held + 20L * places.length;
+        return held + 20L * offsets.length;
     }
 
     /// Returns the file's size if it is on a RAM-backed file system, otherwise 0.
@@ -218,7 +219,7 @@ public final class ChunkLog implements AutoCloseable {
 
     /// Syncs the log to disk.
     public void force() {
-        lastingFile().force();
+        requireFile().force();
     }
 
     @Override

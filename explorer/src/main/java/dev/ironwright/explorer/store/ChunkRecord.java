@@ -31,19 +31,19 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         }
         bytes.position(HEADER + widths(places));
         putAll(bytes, chunk.packed(), words);
-        putAll(bytes, chunk.ways(), chunk.size());
+        putAll(bytes, chunk.predecessors(), chunk.size());
         return sealed(bytes);
     }
 
     /// Encodes only the predecessor links of a chunk.
-    static ByteBuffer ofWays(int number, long[] ways) {
-        var bytes = begin(number, ways.length, 0, 0);
-        putAll(bytes, ways, ways.length);
+    static ByteBuffer ofPredecessors(int number, long[] predecessors) {
+        var bytes = begin(number, predecessors.length, 0, 0);
+        putAll(bytes, predecessors, predecessors.length);
         return sealed(bytes);
     }
 
-    private static ByteBuffer begin(int number, int size, int places, int besidesWays) {
-        int body = besidesWays + 8 * size;
+    private static ByteBuffer begin(int number, int size, int places, int stateBytes) {
+        int body = stateBytes + 8 * size;
         var bytes = ByteBuffer.allocate(HEADER + body).order(ByteOrder.LITTLE_ENDIAN);
         return bytes.putInt(MAGIC)
                 .putInt(number)
@@ -98,7 +98,7 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         return places > 0;
     }
 
-    long[] ways() {
+    long[] predecessors() {
         return words(body.capacity() - 8 * size, size);
     }
 
@@ -108,7 +108,8 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         Arrays.setAll(widths, body::get);
         var layout = new PackedLayout(widths, body.get(places - 1));
         int from = widths(places);
-        return Chunk.of(number, layout, ways(), words(from, body.capacity() / 8 - from / 8 - size));
+        return Chunk.of(
+                number, layout, predecessors(), words(from, body.capacity() / 8 - from / 8 - size));
     }
 
     private long[] words(int from, int count) {

@@ -6,6 +6,9 @@ public final class DamageException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public DamageException(String problem) {
-        super(problem + ". Restore the files from a backup, or start a new check in another folder.");
+        super(
+                problem
+                        + ". Restore the files from a backup, or start a new check in another"
+                        + " folder.");
     }
 }

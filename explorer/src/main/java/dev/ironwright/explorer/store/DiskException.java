@@ -1,9 +1,9 @@
 package dev.ironwright.explorer.store;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.AccessDeniedException;
-import java.io.IOException;
 
 /// Thrown when the search cannot write a file, for example because the disk is full.
 public final class DiskException extends RuntimeException {
@@ -16,12 +16,14 @@ public final class DiskException extends RuntimeException {
 
     /// Describes a failed file operation, followed by the remedy.
     public static String message(String problem, IOException cause) {
-        var reason = switch (cause) {
-            case AccessDeniedException _ -> ": permission denied";
-            case NoSuchFileException _ -> " does not exist";
-            case FileAlreadyExistsException _ -> " already exists";
-            default -> "";
-        };
-        return "%s: %s%s. Check the path, its permissions and the free disk space.".formatted(problem, cause.getMessage(), reason);
+        var reason =
+                switch (cause) {
+                    case AccessDeniedException _ -> ": permission denied";
+                    case NoSuchFileException _ -> " does not exist";
+                    case FileAlreadyExistsException _ -> " already exists";
+                    default -> "";
+                };
+        return "%s: %s%s. Check the path, its permissions and the free disk space."
+                .formatted(problem, cause.getMessage(), reason);
     }
 }

@@ -68,7 +68,7 @@ public final class FingerprintBatch {
     }
 
     /// Clears the lists of pending insertions.
-    void sort() {
+    void clearPending() {
         Arrays.fill(firsts, NONE);
     }
 

@@ -36,20 +36,20 @@ public final class FingerprintSet implements VisitedSet {
     private static final long SMALL = 1 << 21;
 
     /// The maximum number of overflow slots at the end of a segment.
-    private static final long MOST_BEHIND = 1 << 9;
+    private static final long MAX_OVERFLOW = 1 << 9;
 
     /// The Fibonacci hashing multiplier: the odd number nearest to 2^64 divided by the golden
     /// ratio.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /// `SPREAD * GATHERED` is 1.
-    private static final long GATHERED = 0xF1DE83E19937733DL;
+    /// `SPREAD * SPREAD_INVERSE` is 1.
+    private static final long SPREAD_INVERSE = 0xF1DE83E19937733DL;
 
     private static final long EMPTY = 0;
     private static final VarHandle WORDS = JAVA_LONG.varHandle();
 
     /// The reserved address space, enough for 3 * 10^10 fingerprints.
-    private static final long MOST_BYTES = 1L << 38;
+    private static final long MAX_BYTES = 1L << 38;
 
     /// Spans all addresses, which avoids bounds and lifetime checks on the hot path.
     @SuppressWarnings("restricted") // only reserved addresses are accessed
@@ -59,21 +59,21 @@ public final class FingerprintSet implements VisitedSet {
     private static final long PARKED_NANOS = 20_000;
 
     /// Padding in words, to prevent false sharing.
-    private static final int APART = 16;
+    private static final int PADDING = 16;
 
     private final ReservedMemory reservation;
     private final long base;
     private final long stride;
     private final AtomicLongArray slots = new AtomicLongArray(SEGMENTS);
-    private final AtomicLongArray sizes = new AtomicLongArray(SEGMENTS * APART);
-    private final AtomicIntegerArray locks = new AtomicIntegerArray(SEGMENTS * 2 * APART);
+    private final AtomicLongArray sizes = new AtomicLongArray(SEGMENTS * PADDING);
+    private final AtomicIntegerArray locks = new AtomicIntegerArray(SEGMENTS * 2 * PADDING);
 
     /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
     private final AtomicBoolean zero = new AtomicBoolean();
 
     /// Creates a set limited only by available memory.
     public FingerprintSet() {
-        this(MOST_BYTES);
+        this(MAX_BYTES);
     }
 
     /// @param bytes the maximum size
@@ -113,8 +113,8 @@ public final class FingerprintSet implements VisitedSet {
     /// at most once.
     @Override
     public void addAll(FingerprintBatch batch) {
-        touch(batch);
-        batch.sort();
+        prefetch(batch);
+        batch.clearPending();
         for (int i = batch.size() - 1; i >= 0; i--) {
             long entry = batch.fingerprint(i) * SPREAD;
             if (entry == EMPTY || !contains(entry)) {
@@ -128,7 +128,7 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    private void touch(FingerprintBatch batch) {
+    private void prefetch(FingerprintBatch batch) {
         long near = 0;
         for (int i = 0; i < batch.size(); i++) {
             long entry = batch.fingerprint(i) * SPREAD;
@@ -197,18 +197,18 @@ public final class FingerprintSet implements VisitedSet {
         if (slot < 0) {
             return false;
         }
-        long size = sizes.getPlain(segment * APART);
-        if (size >= most(count) || !makeWay(segment, slot, count)) {
+        long size = sizes.getPlain(segment * PADDING);
+        if (size >= maxEntries(count) || !shiftForward(segment, slot, count)) {
             grow(segment, count);
             return put(segment, entry);
         }
         set(segment, slot, entry);
-        sizes.setOpaque(segment * APART, size + 1);
+        sizes.setOpaque(segment * PADDING, size + 1);
         return true;
     }
 
     /// Shifts entries forward to free a slot. Returns false if the segment has no room.
-    private boolean makeWay(int segment, long slot, long count) {
+    private boolean shiftForward(int segment, long slot, long count) {
         long empty = slot;
         while (get(segment, empty) != EMPTY) {
             empty++;
@@ -225,7 +225,7 @@ public final class FingerprintSet implements VisitedSet {
     /// A spin lock, held only for nanoseconds except during a resize.
     private void lock(int segment) {
         int spins = 0;
-        while (!locks.weakCompareAndSetAcquire(segment * 2 * APART, 0, 1)) {
+        while (!locks.weakCompareAndSetAcquire(segment * 2 * PADDING, 0, 1)) {
             if (++spins < 1000) {
                 Thread.onSpinWait();
             } else {
@@ -235,21 +235,21 @@ public final class FingerprintSet implements VisitedSet {
     }
 
     private void unlock(int segment) {
-        locks.setRelease(segment * 2 * APART, 0);
+        locks.setRelease(segment * 2 * PADDING, 0);
     }
 
-    private static long most(long count) {
+    private static long maxEntries(long count) {
         return count <= SMALL ? count / 5 * 4 : count / 25 * 23;
     }
 
     /// Returns the last slot of a segment with `count` home slots.
     private static long last(long count) {
-        return count + Math.min(MOST_BEHIND, count / 8) - 1;
+        return count + Math.min(MAX_OVERFLOW, count / 8) - 1;
     }
 
     /// Resizes a segment, and publishes the new size after all entries have moved.
     private void grow(int segment, long count) {
-        long room = (stride >> 3) - MOST_BEHIND;
+        long room = (stride >> 3) - MAX_OVERFLOW;
         long more = count;
         do {
             if (more == room) {
@@ -262,7 +262,7 @@ public final class FingerprintSet implements VisitedSet {
         if (count < HUGE && more >= HUGE) {
             makeHuge(segment, count);
         }
-        spreadOut(segment, count, more);
+        rehash(segment, count, more);
         slots.set(segment, more);
     }
 
@@ -293,7 +293,7 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Rehashes in place: compacts all entries at the end, then moves each to its new slot in
     /// ascending order. No entry moves past its compacted position.
-    private void spreadOut(int segment, long count, long more) {
+    private void rehash(int segment, long count, long more) {
         long end = last(more);
         long first = end;
         for (long slot = last(count) - 1; slot >= 0; slot--) {
@@ -314,7 +314,7 @@ public final class FingerprintSet implements VisitedSet {
 
     /// The number of fingerprints.
     public long size() {
-        return IntStream.range(0, SEGMENTS).mapToLong(i -> sizes.getOpaque(i * APART)).sum()
+        return IntStream.range(0, SEGMENTS).mapToLong(i -> sizes.getOpaque(i * PADDING)).sum()
                 + (zero.get() ? 1 : 0);
     }
 
@@ -333,7 +333,7 @@ public final class FingerprintSet implements VisitedSet {
             for (long slot = 0; slot < last(slots.get(segment)); slot++) {
                 long entry = get(segment, slot);
                 if (entry != EMPTY) {
-                    action.accept(entry * GATHERED);
+                    action.accept(entry * SPREAD_INVERSE);
                 }
             }
         }

@@ -20,17 +20,17 @@ public final class Predecessor {
         return of(INITIAL, ordinal);
     }
 
-    public static boolean isInitial(long way) {
-        return from(way) == INITIAL;
+    public static boolean isInitial(long link) {
+        return from(link) == INITIAL;
     }
 
     /// Returns the predecessor's state number.
-    public static long from(long way) {
-        return way >>> ORDINAL_BITS;
+    public static long from(long link) {
+        return link >>> ORDINAL_BITS;
     }
 
     /// Returns the index of the transition or initial state.
-    public static int ordinal(long way) {
-        return (int) (way & ORDINAL_MASK);
+    public static int ordinal(long link) {
+        return (int) (link & ORDINAL_MASK);
     }
 }

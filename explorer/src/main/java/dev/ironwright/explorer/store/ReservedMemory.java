@@ -117,7 +117,8 @@ final class ReservedMemory implements AutoCloseable {
 
     private static MemorySegment map(long bytes, Flags flags, Calls to) {
         if (bytes < LEAST) {
-            throw new OutOfMemoryError("cannot reserve %,d bytes of virtual memory".formatted(bytes));
+            throw new OutOfMemoryError(
+                    "cannot reserve %,d bytes of virtual memory".formatted(bytes));
         }
         return call(() ->
                 (MemorySegment)

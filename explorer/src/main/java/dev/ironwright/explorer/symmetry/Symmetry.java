@@ -1,9 +1,9 @@
 package dev.ironwright.explorer.symmetry;
 
 import com.google.common.collect.Streams;
-import dev.ironwright.explorer.GlobalState;
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.tables.AsymmetryMistake;
 import dev.ironwright.explorer.tables.Equivariance;
 import dev.ironwright.explorer.tables.Images;
@@ -68,7 +68,8 @@ public final class Symmetry {
     public Images exchange(int generator) {
         var images = exchanges[generator];
         if (images == null) {
-            throw new IllegalArgumentException("the symmetry group has no generator with index " + generator);
+            throw new IllegalArgumentException(
+                    "the symmetry group has no generator with index " + generator);
         }
         return images;
     }
@@ -120,10 +121,16 @@ public final class Symmetry {
     }
 
     private static String describe(GlobalState state) {
-return Streams.concat(state.hosts().stream(), state.network().stream(), state.shared().stream(), state.ghost().stream()).map(Object::toString).collect(Collectors.joining(", "));
-}
+        return Streams.concat(
+                        state.hosts().stream(),
+                        state.network().stream(),
+                        state.shared().stream(),
+                        state.ghost().stream())
+                .map(Object::toString)
+                .collect(Collectors.joining(", "));
+    }
 
-/// Returns a new canonicalizer for use by one thread.
+    /// Returns a new canonicalizer for use by one thread.
     public CanonicalStates canonical() {
         return new CanonicalStates(this);
     }

@@ -21,7 +21,7 @@ public final class AllRows {
 
     private final Tables tables;
     private final RowList list;
-    private final Rows anytime;
+    private final Rows untimed;
     private final List<Rows> byTick = new ArrayList<>();
     private final List<HostsReader> hostsReaders;
     private final @Nullable EnvironmentRows environment;
@@ -35,8 +35,8 @@ public final class AllRows {
         var clocks = tables.instance().setup().faults().clocks();
         int ticks = clocks.map(each -> each.last() + 1).orElse(0);
         hostsReaders = HostsReader.of(tables);
-        anytime = new Rows(tables, cells, list, Ticks.ANY, hostsReaders);
-        byTick.add(anytime);
+        untimed = new Rows(tables, cells, list, Ticks.ANY, hostsReaders);
+        byTick.add(untimed);
         for (int tick = 0; tick < ticks; tick++) {
             byTick.add(new Rows(tables, cells, list, tick, List.of()));
         }
@@ -45,8 +45,8 @@ public final class AllRows {
     }
 
     /// Returns the rows of actions that read no clock.
-    Rows anytime() {
-        return anytime;
+    Rows untimed() {
+        return untimed;
     }
 
     /// Returns the reader for a `ReadHosts` action.
@@ -67,12 +67,12 @@ public final class AllRows {
     }
 
     int atMost() {
-        return environment == null ? anytime.atMost() : environment.atMost();
+        return environment == null ? untimed.atMost() : environment.atMost();
     }
 
     /// See [Tables#rowsOf].
     int of(int[] state, Row[] into) {
-        int n = environment == null ? anytime.of(state, into) : environment.of(state, into);
+        int n = environment == null ? untimed.of(state, into) : environment.of(state, into);
         if (fullChannels != null) {
             for (int r = 0; r < n; r++) {
                 into[r] = fullChannels.restrict(into[r], state);
@@ -83,7 +83,7 @@ public final class AllRows {
 
     /// See [Tables#rowSources].
     List<RowSource> sources() {
-        var all = environment == null ? anytime.sources() : environment.sources();
+        var all = environment == null ? untimed.sources() : environment.sources();
         return fullChannels == null ? all : all.stream().map(fullChannels::restrict).toList();
     }
 
@@ -103,8 +103,8 @@ public final class AllRows {
     }
 
     /// Replays a journal entry.
-    void ask(Journal.Entry entry) {
-        new RowRebuilder(tables, byTick.get(entry.tick() + 1), list).ask(entry);
+    void replay(Journal.Entry entry) {
+        new RowRebuilder(tables, byTick.get(entry.tick() + 1), list).replay(entry);
     }
 
     /// The name of the inbox action that a journal entry refers to.
@@ -121,12 +121,12 @@ public final class AllRows {
         return list.use(id);
     }
 
-    boolean isForgotten(int id) {
-        return list.isForgotten(id);
+    boolean isEvicted(int id) {
+        return list.isEvicted(id);
     }
 
     /// Rebuilds the evicted rows.
-    void recall() {
-        byTick.forEach(each -> new RowRebuilder(tables, each, list).recall());
+    void restoreEvicted() {
+        byTick.forEach(each -> new RowRebuilder(tables, each, list).restoreEvicted());
     }
 }

@@ -23,7 +23,9 @@ public final class AsymmetryMistake {
                         Mistake.Site.of(type),
                         "%s when %s are swapped\n  original: %s\n  swapped:  %s"
                                 .formatted(rule, exchanged, one, image),
-                        "The model may order these hosts or values, use a host's" + " index or neighbour, or single one out. Treat them all" + " alike, or remove the symmetry declaration.")
+                        "The model may order these hosts or values, use a host's"
+                                + " index or neighbour, or single one out. Treat them all"
+                                + " alike, or remove the symmetry declaration.")
                 .asException();
     }
 }

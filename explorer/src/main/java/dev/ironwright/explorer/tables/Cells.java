@@ -51,7 +51,7 @@ final class Cells {
     private final Map<String, Integer> reasonIds = new HashMap<>();
     private final List<String> reasons = new ArrayList<>();
     private @Nullable Consumer<LocalCell> onReached;
-    private int forgotten;
+    private int evicted;
     private int events;
     private volatile int size;
 
@@ -90,10 +90,10 @@ final class Cells {
         var outcome = steps.taken(action.action(), state, read, local(key), answer);
         var cell = resolve(key, action, state, read, outcome).answering(answer);
         cells.put(key, cell);
-        size = cells.size() + forgotten;
+        size = cells.size() + evicted;
         unverified.add(cell);
         if (tables.journal().isOn()) {
-            tables.journal().asked(cell, wordOf(cell));
+            tables.journal().evaluated(cell, wordOf(cell));
         }
         if (unverified.size() >= VERIFIED_AT_ONCE) {
             verify();
@@ -103,23 +103,23 @@ final class Cells {
 
     /// Returns false if the symmetry check or the ghost variables depend on stable cells and
     /// event ids.
-    boolean mayBeForgotten() {
+    boolean mayEvict() {
         return onReached == null && !tables.hasGhost();
     }
 
     /// Evicts a cell, unless it is a packet delivery, which several rows share.
-    void forget(LocalCell cell) {
+    void evict(LocalCell cell) {
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             cells.remove(cell.key());
-            forgotten++;
+            evicted++;
         }
     }
 
     /// Corrects the cell count when an evicted row is rebuilt.
-    void recall(LocalCell cell) {
+    void restoreEvicted(LocalCell cell) {
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
-            forgotten--;
-            size = cells.size() + forgotten;
+            evicted--;
+            size = cells.size() + evicted;
         }
     }
 
@@ -337,8 +337,11 @@ final class Cells {
                 cell,
                 Mistake.Kind.UNSTABLE,
                 "a step returned different results for the same input: first %s, then %s"
-                        .formatted(StepMistakes.describe(cell.answer()), StepMistakes.describe(again)),
-                "The step may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on its" + " arguments.");
+                        .formatted(
+                                StepMistakes.describe(cell.answer()), StepMistakes.describe(again)),
+                "The step may depend on the system time, randomness, a static"
+                        + " variable or hash iteration order. Make it depend only on its"
+                        + " arguments.");
     }
 
     private MistakeException mistake(

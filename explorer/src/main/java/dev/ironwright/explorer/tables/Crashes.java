@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.HostCrash;
 import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class Crashes {
 
     /// The maximum number of unreached crashes to check for symmetry.
-    private static final int MOST = 100_000;
+    private static final int MAX_UNREACHED = 100_000;
 
     private final Tables tables;
     private final Instance instance;
@@ -84,7 +84,7 @@ final class Crashes {
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when one does not
     void checkSymmetry(List<Equivariance.Exchange> exchanges) {
-        int most = unchecked.size() + MOST;
+        int most = unchecked.size() + MAX_UNREACHED;
         for (int i = 0; i < most && !unchecked.isEmpty(); i++) {
             var crash = unchecked.remove();
             exchanges.forEach(exchange -> compare(crash, exchange));
@@ -104,12 +104,12 @@ final class Crashes {
                     instance.model().type(),
                     "a crash treats interchangeable hosts or values differently",
                     exchange.words(),
-                    said(crash),
-                    said(new Crash(host, before, after)));
+                    describe(crash),
+                    describe(new Crash(host, before, after)));
         }
     }
 
-    private String said(Crash crash) {
+    private String describe(Crash crash) {
         var states = tables.states(crash.host);
         return "%s crashes in %s and restarts in %s"
                 .formatted(
@@ -128,9 +128,11 @@ final class Crashes {
             throw new Mistake(
                             Mistake.Kind.UNSTABLE,
                             Mistake.Site.of(instance.model().type(), "setup"),
-                            ("the crash function returned different results for %s:" + " first %s, then %s")
+                            ("the crash function returned different results for %s:"
+                                            + " first %s, then %s")
                                     .formatted(state, first, again),
-                            "It may depend on the system time, randomness or a static" + " variable. Make it depend only on the host's state.")
+                            "It may depend on the system time, randomness or a static"
+                                    + " variable. Make it depend only on the host's state.")
                     .asException();
         }
         if (first.isEmpty()) {
@@ -160,6 +162,7 @@ final class Crashes {
                                                 StepMistakes.detail(thrown)),
                                 UsualCause.of(
                                         thrown,
-                                        "A host can crash at any time. Make the" + " function handle every reachable state.")));
+                                        "A host can crash at any time. Make the"
+                                                + " function handle every reachable state.")));
     }
 }

@@ -84,7 +84,7 @@ final class Deliveries {
         var packets = channel.content(content);
         boolean ordered = instance.setup().network().ordered();
         for (int place = 0; place < packets.length(); place++) {
-            if (EnvironmentRows.isOther(packets, place, instance.setup().network())) {
+            if (EnvironmentRows.isDistinct(packets, place, instance.setup().network())) {
                 int rest = channel.without(content, place);
                 var packet = channel.packet(packets.get(place));
                 var lost = new Step.Drop(packet, ordered ? place : 0);

@@ -39,7 +39,7 @@ final class EnvironmentRows {
     private final RowMap alone = new RowMap();
     private final List<RowMap> crashRows;
     private final boolean loses;
-    private final boolean disturbs;
+    private final boolean hasChannelFaults;
     private volatile Sources sources = new Sources(-1, List.of());
 
     /// The cached list of transition lookups, valid until another channel is created.
@@ -61,7 +61,7 @@ final class EnvironmentRows {
         var faults = instance.setup().faults();
         loses = network.loses();
         int budget = faults.drops() + faults.duplicates() + faults.partitions();
-        disturbs = loses || network.consumes() && budget > 0;
+        hasChannelFaults = loses || network.consumes() && budget > 0;
     }
 
     Crashes crashes() {
@@ -103,7 +103,7 @@ final class EnvironmentRows {
                 int[] slots = {host, slot};
                 all.add(new RowSource(slots, state -> crash(host, state[host], state[slot])));
             }
-            if (disturbs) {
+            if (hasChannelFaults) {
                 for (var channel : tables.channels()) {
                     int[] slots = {channel.slot(), slot};
                     all.add(new RowSource(slots, state -> disturbed(channel, state)));
@@ -137,7 +137,7 @@ final class EnvironmentRows {
         }
         int key = spends ? id : FREE;
         var row = list.found(channel.disturbed(), content, key + 1);
-        return row != null ? row : buildDisturbed(channel, content, key);
+        return row != null ? row : buildChannelFaults(channel, content, key);
     }
 
     /// Returns true if drops consume no budget, because the network is lossy or the channel is
@@ -158,7 +158,7 @@ final class EnvironmentRows {
                 row.add(Row.Target.of(-1, -1, after), change(id, after), event(next.step()));
             }
             var built = list.put(alone, id, 0, row);
-            return ofHosts.getFirst().told(Question.ENVIRONMENT, id, 0, 0, built);
+            return ofHosts.getFirst().journaled(Question.ENVIRONMENT, id, 0, 0, built);
         }
     }
 
@@ -181,11 +181,11 @@ final class EnvironmentRows {
                         event(new Step.Crash(name)));
             }
             var built = list.put(crashRows.get(host), state, id, row);
-            return ofHosts.getFirst().told(Question.CRASH, host, state, id, built);
+            return ofHosts.getFirst().journaled(Question.CRASH, host, state, id, built);
         }
     }
 
-    Row buildDisturbed(Channel channel, int content, int id) {
+    Row buildChannelFaults(Channel channel, int content, int id) {
         synchronized (tables) {
             var known = list.found(channel.disturbed(), content, id + 1);
             if (known != null) {
@@ -195,22 +195,22 @@ final class EnvironmentRows {
             var packets = channel.content(content);
             var network = instance.setup().network();
             for (int place = 0; place < packets.length(); place++) {
-                if (isOther(packets, place, network)) {
-                    disturb(row, channel, content, place, id);
+                if (isDistinct(packets, place, network)) {
+                    addFaults(row, channel, content, place, id);
                 }
             }
             var built = list.put(channel.disturbed(), content, id + 1, row);
             return ofHosts.getFirst()
-                    .told(Question.CHANNEL_FAULTS, channel.slot(), content, id, built);
+                    .journaled(Question.CHANNEL_FAULTS, channel.slot(), content, id, built);
         }
     }
 
     /// Returns false if the packet repeats the previous one in an unordered channel.
-    static boolean isOther(ImmutableIntArray packets, int place, Network network) {
+    static boolean isDistinct(ImmutableIntArray packets, int place, Network network) {
         return network.ordered() || place == 0 || packets.get(place) != packets.get(place - 1);
     }
 
-    private void disturb(Row.Builder row, Channel channel, int content, int place, int id) {
+    private void addFaults(Row.Builder row, Channel channel, int content, int place, int id) {
         var packet = channel.packet(channel.content(content).get(place));
         int position = instance.setup().network().ordered() ? place : 0;
         boolean free = losesFreely(channel, id);

@@ -1,12 +1,12 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.steps.StepMistakes;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.tables.Journal.Question;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
@@ -35,7 +35,7 @@ import java.util.TreeMap;
 public final class Equivariance {
 
     /// The maximum number of unreached cells to check.
-    private static final int MOST = 100_000;
+    private static final int MAX_UNREACHED = 100_000;
 
     private final Tables tables;
     private final List<Exchange> exchanges;
@@ -59,7 +59,7 @@ public final class Equivariance {
         filters = new InboxFilters(tables, exchanges);
         ghosts = new GhostSymmetryCheck(tables, exchanges);
         tables.cellTable().onReached(this::reached);
-        tables.journal().takeLikeness(this::check);
+        tables.journal().setSymmetryCheck(this::check);
     }
 
     private void reached(LocalCell cell) {
@@ -84,7 +84,7 @@ public final class Equivariance {
     /// @throws MistakeException if a step is not symmetric
     public void check() {
         synchronized (tables) {
-            tables.journal().asWhole(Question.LIKENESS, this::compareAll);
+            tables.journal().recordAsOne(Question.SYMMETRY_CHECK, this::compareAll);
         }
     }
 
@@ -93,7 +93,7 @@ public final class Equivariance {
         while (!reached.isEmpty()) {
             compare(reached.remove());
         }
-        while (!images.isEmpty() && beyond < MOST) {
+        while (!images.isEmpty() && beyond < MAX_UNREACHED) {
             beyond++;
             compare(images.remove());
         }
@@ -106,7 +106,7 @@ public final class Equivariance {
             for (var exchange : exchanges) {
                 var image = image(cell, exchange);
                 if (!alike(cell, image, exchange.images)) {
-                    throw differs(cell, exchange, said(image));
+                    throw differs(cell, exchange, describe(image));
                 }
                 if (tables.hasGhost()) {
                     ghosts.pair(exchange, events(cell, exchange.images), events(image));
@@ -282,15 +282,20 @@ public final class Equivariance {
                 cell.action().action().getClass(),
                 "a step treats interchangeable hosts or values differently",
                 exchange.words,
-                said(cell),
+                describe(cell),
                 image);
     }
 
-    private String said(LocalCell cell) {
+    private String describe(LocalCell cell) {
         int host = cell.key().host();
         var self = host < 0 ? "shared" : tables.instance().hosts().get(host).toString();
         var read = cell.read().equals(cell.state()) ? "" : ", reading " + cell.read();
         return "%s at %s in state %s%s: %s"
-                .formatted(cell.action().action(), self, cell.state(), read, StepMistakes.describe(cell.outcome()));
+                .formatted(
+                        cell.action().action(),
+                        self,
+                        cell.state(),
+                        read,
+                        StepMistakes.describe(cell.outcome()));
     }
 }

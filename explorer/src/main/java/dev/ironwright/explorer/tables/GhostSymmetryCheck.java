@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.Step;
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.rows.Event;
 
 import java.util.ArrayDeque;
@@ -17,21 +17,21 @@ import java.util.Queue;
 final class GhostSymmetryCheck {
 
     /// The maximum number of unreached updates to check.
-    private static final int MOST = 100_000;
+    private static final int MAX_UNREACHED = 100_000;
 
     private final Tables tables;
     private final List<Equivariance.Exchange> exchanges;
     private final Map<Pair, Event> images = new HashMap<>();
-    private final Queue<Meeting> met = new ArrayDeque<>();
+    private final Queue<Update> met = new ArrayDeque<>();
 
     private record Pair(Equivariance.Exchange exchange, int event) {}
 
-    private record Meeting(int ghost, Event event) {}
+    private record Update(int ghost, Event event) {}
 
     GhostSymmetryCheck(Tables tables, List<Equivariance.Exchange> exchanges) {
         this.tables = tables;
         this.exchanges = List.copyOf(exchanges);
-        tables.ghosts().onMeeting((ghost, event) -> met.add(new Meeting(ghost, event)));
+        tables.ghosts().onUpdate((ghost, event) -> met.add(new Update(ghost, event)));
     }
 
     /// Records the image of each event.
@@ -49,42 +49,48 @@ final class GhostSymmetryCheck {
     }
 
     void check() {
-        int most = met.size() + MOST;
+        int most = met.size() + MAX_UNREACHED;
         for (int i = 0; i < most && !met.isEmpty(); i++) {
-            var meeting = met.remove();
-            exchanges.forEach(exchange -> compare(meeting, exchange));
+            var update = met.remove();
+            exchanges.forEach(exchange -> compare(update, exchange));
         }
         met.clear();
     }
 
-    private void compare(Meeting meeting, Equivariance.Exchange exchange) {
-        var event = images.get(new Pair(exchange, meeting.event.id()));
+    private void compare(Update update, Equivariance.Exchange exchange) {
+        var event = images.get(new Pair(exchange, update.event.id()));
         if (event == null) {
             return;
         }
         var ghosts = tables.ghosts();
         int slot = tables.ghostSlot();
-        int after = ghosts.after(meeting.ghost, meeting.event);
-        int image = exchange.images().id(slot, meeting.ghost);
+        int after = ghosts.after(update.ghost, update.event);
+        int image = exchange.images().id(slot, update.ghost);
         int imageAfter = ghosts.after(image, event);
         if (exchange.images().id(slot, after) != imageAfter) {
             throw AsymmetryMistake.differs(
-                    ghosts.value(meeting.ghost).getClass(),
+                    ghosts.value(update.ghost).getClass(),
                     "ghost variables treat interchangeable hosts or values differently",
                     exchange.words(),
-                    said(meeting.ghost, meeting.event, after),
-                    said(image, event, imageAfter));
+                    describe(update.ghost, update.event, after),
+                    describe(image, event, imageAfter));
         }
     }
 
-    private String said(int ghost, Event event, int after) {
+    private String describe(int ghost, Event event, int after) {
         var ghosts = tables.ghosts();
-        var step = switch (event.step()) {
-case Step.Taken taken -> taken.action() + " at " + taken.host() + taken.received().map(packet -> " receiving " + packet).orElse("");
-case Step.Shared shared -> shared.action().toString();
-case Step.Environmental other -> other.words();
-};
-return "from %s, %s leads to %s"
-                .formatted(ghosts.value(ghost), step, ghosts.value(after));
+        var step =
+                switch (event.step()) {
+                    case Step.Taken taken ->
+                            taken.action()
+                                    + " at "
+                                    + taken.host()
+                                    + taken.received()
+                                            .map(packet -> " receiving " + packet)
+                                            .orElse("");
+                    case Step.Shared shared -> shared.action().toString();
+                    case Step.Environmental other -> other.words();
+                };
+        return "from %s, %s leads to %s".formatted(ghosts.value(ghost), step, ghosts.value(after));
     }
 }

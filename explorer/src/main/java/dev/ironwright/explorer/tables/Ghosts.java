@@ -26,7 +26,7 @@ final class Ghosts {
     private final PairMap after = new PairMap();
     private final Journal journal;
     private final Map<Integer, Event> events = new HashMap<>();
-    private Meeting onMeeting = (_, _) -> {};
+    private Update onUpdate = (_, _) -> {};
 
     /// @param first the initial ghost variables, if any
     Ghosts(Tables tables, Steps steps, Optional<Ghost<?>> first, Journal journal) {
@@ -82,12 +82,12 @@ final class Ghosts {
 
     /// A listener called when a step is first applied to a given value of the ghost variables.
     @FunctionalInterface
-    interface Meeting {
+    interface Update {
         void of(int ghost, Event event);
     }
 
-    void onMeeting(Meeting listener) {
-        onMeeting = listener;
+    void onUpdate(Update listener) {
+        onUpdate = listener;
     }
 
     private int compute(int ghost, Event event) {
@@ -104,7 +104,7 @@ final class Ghosts {
             if (known == PairMap.ABSENT) {
                 after.put(ghost, event.id(), next);
                 journal.found(Journal.Question.GHOST, ghost, event.id(), 0, values.word(next));
-                onMeeting.of(ghost, event);
+                onUpdate.of(ghost, event);
             }
             return next;
         }

@@ -149,12 +149,14 @@ public final class Images {
     }
 
     /// Replays a journal entry. The caller must hold the lock on the tables.
-    void ask(Question question, int slot, int id) {
+    void replay(Question question, int slot, int id) {
         switch (question) {
             case IMAGE_SLOT -> computeSlot(slot);
             case IMAGE -> compute(slot, id);
             case IMAGE_MESSAGE -> message(tables.channelAt(slot), id);
-            default -> throw new IllegalArgumentException("expected a journal entry for a permutation, but found " + question);
+            default ->
+                    throw new IllegalArgumentException(
+                            "expected a journal entry for a permutation, but found " + question);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.environment.Ticks;
 import dev.ironwright.explorer.rows.RowMap;
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
@@ -87,6 +87,7 @@ public final class InboxActions {
                                                 thrown.getClass().getSimpleName(),
                                                 action.getSimpleName(),
                                                 StepMistakes.detail(thrown)),
-                                UsualCause.of(thrown, "Make `reads` handle every message of its type.")));
+                                UsualCause.of(
+                                        thrown, "Make `reads` handle every message of its type.")));
     }
 }

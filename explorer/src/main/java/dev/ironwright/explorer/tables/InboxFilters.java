@@ -24,7 +24,7 @@ final class InboxFilters {
 
     /// Checks the messages sent since the last call.
     void check() {
-        for (var each : tables.rowTable().anytime().readers) {
+        for (var each : tables.rowTable().untimed().readers) {
             for (var channel : tables.channels()) {
                 if (each.reader().covers(channel)) {
                     check(each.action(), each.host(), new Sight(each.reader(), channel));
@@ -34,7 +34,7 @@ final class InboxFilters {
     }
 
     InboxReader reader(int action, int host) {
-        return Arrays.stream(tables.rowTable().anytime().readers)
+        return Arrays.stream(tables.rowTable().untimed().readers)
                 .filter(each -> each.action() == action && each.host() == host)
                 .findFirst()
                 .orElseThrow()

@@ -43,24 +43,24 @@ public final class InboxReader {
 
     private final Journal.Recorder journal;
     private final int place;
-    private volatile Sights sights = new Sights(-1, new Sight[0], new Sight[0]);
+    private volatile AllViews allViews = new AllViews(-1, new ChannelViews[0], new ChannelViews[0]);
 
     /// The filter caches of all channels, and of those that carry relevant messages. Rebuilt
     /// when a channel or message type first appears.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Sights(int kinds, Sight[] all, Sight[] read) {}
+    private record AllViews(int kinds, ChannelViews[] all, ChannelViews[] read) {}
 
     private record ViewKey(int slot, ImmutableIntArray messages) {}
 
     /// Caches, for each content of one channel, the id of the messages that pass the inbox
     /// filter.
-    private static final class Sight {
+    private static final class ChannelViews {
         final Channel channel;
 
         /// The view of each content plus 1.
         private volatile int[] views = new int[16];
 
-        Sight(Channel channel) {
+        ChannelViews(Channel channel) {
             this.channel = channel;
         }
 
@@ -70,7 +70,7 @@ public final class InboxReader {
         }
 
         /// Callers hold the lock of the tables.
-        void see(int content, int view) {
+        void cache(int content, int view) {
             if (content >= views.length) {
                 views = Arrays.copyOf(views, Math.max(2 * views.length, content + 1));
             }
@@ -120,10 +120,10 @@ public final class InboxReader {
     /// The id of the inbox in this state; 0 when it is empty.
     public int inbox(int[] state) {
         int folded = 0;
-        for (var sight : sights().read) {
-            int content = state[sight.channel.slot()];
+        for (var cached : allViews().read) {
+            int content = state[cached.channel.slot()];
             if (content != 0) {
-                folded = fold(folded, view(sight, content));
+                folded = fold(folded, view(cached, content));
             }
         }
         return folded;
@@ -131,51 +131,52 @@ public final class InboxReader {
 
     /// Returns the view id of a channel content, or 0 if no message passes the filter.
     public int view(Channel channel, int content) {
-        return view(sights().all[channel.slot() - tables.firstChannelSlot()], content);
+        return view(allViews().all[channel.slot() - tables.firstChannelSlot()], content);
     }
 
-    private int view(Sight sight, int content) {
-        int known = sight.view(content);
-        return known == UNSEEN ? look(sight, content) : known;
+    private int view(ChannelViews cached, int content) {
+        int known = cached.view(content);
+        return known == UNSEEN ? computeView(cached, content) : known;
     }
 
-    private Sights sights() {
-        var current = sights;
+    private AllViews allViews() {
+        var current = allViews;
         return current.all.length == tables.channels().length && current.kinds == tables.kinds()
                 ? current
-                : lookRound();
+                : refreshChannels();
     }
 
-    private Sights lookRound() {
+    private AllViews refreshChannels() {
         synchronized (tables) {
             var channels = tables.channels();
-            int known = sights.all.length;
-            var all = Arrays.copyOf(sights.all, channels.length);
+            int known = allViews.all.length;
+            var all = Arrays.copyOf(allViews.all, channels.length);
             for (int i = known; i < all.length; i++) {
-                all[i] = new Sight(channels[i]);
+                all[i] = new ChannelViews(channels[i]);
             }
             var read =
                     Arrays.stream(all)
-                            .filter(sight -> covers(sight.channel) && sight.channel.carries(type))
-                            .toArray(Sight[]::new);
-            sights = new Sights(tables.kinds(), all, read);
-            return sights;
+                            .filter(cached ->
+                                    covers(cached.channel) && cached.channel.carries(type))
+                            .toArray(ChannelViews[]::new);
+            allViews = new AllViews(tables.kinds(), all, read);
+            return allViews;
         }
     }
 
-    private int look(Sight sight, int content) {
+    private int computeView(ChannelViews cached, int content) {
         synchronized (tables) {
-            int known = sight.view(content);
+            int known = cached.view(content);
             if (known != UNSEEN) {
                 return known;
             }
-            var channel = sight.channel;
+            var channel = cached.channel;
             var seen =
                     ImmutableIntArray.copyOf(
                             channel.content(content).stream()
                                     .filter(id -> reads.test(channel.packet(id).message())));
             int id = seen.isEmpty() ? 0 : viewId(new ViewKey(channel.slot(), seen));
-            sight.see(content, id);
+            cached.cache(content, id);
             journal.found(Journal.Question.SEEN, place, channel.slot(), content, id);
             return id;
         }

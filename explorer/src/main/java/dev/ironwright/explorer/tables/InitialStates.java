@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.steps.StepMistakes;
 import com.google.common.collect.Lists;
 
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 final class InitialStates {
 
     private final Tables tables;
-    private final BooleanSupplier goOn;
+    private final BooleanSupplier proceed;
 
-    /// @param goOn polled before each combination; returns false to stop
-    InitialStates(Tables tables, BooleanSupplier goOn) {
+    /// @param proceed polled before each combination; returns false to stop
+    InitialStates(Tables tables, BooleanSupplier proceed) {
         this.tables = tables;
-        this.goOn = goOn;
+        this.proceed = proceed;
     }
 
     /// Returns all initial states, including duplicates.
@@ -44,7 +44,7 @@ final class InitialStates {
         var combinations = combinations();
         var states = new ArrayList<int[]>();
         for (var moves : combinations) {
-            if (!goOn.getAsBoolean()) {
+            if (!proceed.getAsBoolean()) {
                 throw new CutException();
             }
             for (var starts : starts(moves)) {
@@ -68,9 +68,11 @@ final class InitialStates {
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
                             Mistake.Site.of(tables.instance().model().type(), "setup"),
-                            ("there are more than %d initial states, because %d hosts" + " have up to %d each")
+                            ("there are more than %d initial states, because %d hosts"
+                                            + " have up to %d each")
                                     .formatted(Integer.MAX_VALUE, tables.hosts(), each),
-                            "Reduce the number of hosts, or the number of initial" + " states per host.")
+                            "Reduce the number of hosts, or the number of initial"
+                                    + " states per host.")
                     .asException();
         }
     }
@@ -91,8 +93,11 @@ final class InitialStates {
         return none(
                 tables.instance().setup().excluding(all),
                 "there is no initial state: `where` rejects every combination"
-                        + " of the initial states of %d hosts (%d tried)".formatted(tables.hosts(), all.size()),
-                "Increase the bounds or weaken the condition. For two hosts of one" + " role, it must hold in both orders unless it is written" + " `where(Host.class, (a, b) -> …)`.");
+                        + " of the initial states of %d hosts (%d tried)"
+                                .formatted(tables.hosts(), all.size()),
+                "Increase the bounds or weaken the condition. For two hosts of one"
+                        + " role, it must hold in both orders unless it is written"
+                        + " `where(Host.class, (a, b) -> …)`.");
     }
 
     private MistakeException none(Optional<StackTraceElement> at, String what, String usualCause) {
@@ -125,7 +130,10 @@ final class InitialStates {
                                                 thrown.getClass().getSimpleName(),
                                                 starts,
                                                 StepMistakes.detail(thrown)),
-                                UsualCause.of(thrown, "Make the condition handle every combination of" + " initial states.")));
+                                UsualCause.of(
+                                        thrown,
+                                        "Make the condition handle every combination of"
+                                                + " initial states.")));
     }
 
     /// The hosts' states with each of the values that the shared variables may have, if there are any.
@@ -196,7 +204,8 @@ final class InitialStates {
         throw new Mistake(
                         Mistake.Kind.NO_SUCH_HOST,
                         Mistake.Site.of(tables.instance().model().type(), "setup"),
-                        ("%s sends an initial packet to %s, which does not exist; the" + " hosts are %s")
+                        ("%s sends an initial packet to %s, which does not exist; the"
+                                        + " hosts are %s")
                                 .formatted(
                                         tables.instance().hosts().get(sender),
                                         to,
@@ -218,7 +227,9 @@ final class InitialStates {
                             Mistake.Kind.MALFORMED,
                             Mistake.Site.of(tables.instance().model().type(), "setup"),
                             "%s has no initial state, because its initializer returned %s"
-                                    .formatted(tables.instance().hosts().get(host), StepMistakes.describe(start)),
+                                    .formatted(
+                                            tables.instance().hosts().get(host),
+                                            StepMistakes.describe(start)),
                             "Return a state, as in `at -> Outcome.to(…)`.")
                     .asException();
         }
@@ -229,7 +240,9 @@ final class InitialStates {
         return tables.ask(
                 role.state(),
                 "start",
-                () -> Objects.requireNonNull(role.start().apply(at), "the initializer returned null"),
+                () ->
+                        Objects.requireNonNull(
+                                role.start().apply(at), "the initializer returned null"),
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
@@ -239,6 +252,7 @@ final class InitialStates {
                                                 thrown.getClass().getSimpleName(),
                                                 at.self(),
                                                 StepMistakes.detail(thrown)),
-                                UsualCause.of(thrown, "Check that the setup supports these bounds.")));
+                                UsualCause.of(
+                                        thrown, "Check that the setup supports these bounds.")));
     }
 }

@@ -47,7 +47,7 @@ public final class Journal {
         /// The image of a message under a renaming.
         IMAGE_MESSAGE,
         /// A symmetry check of the reached cells.
-        LIKENESS,
+        SYMMETRY_CHECK,
         /// The row of the states of two hosts that act together.
         PAIR,
         /// The row of the environment alone: restarts, partitions and ticks.
@@ -94,7 +94,7 @@ public final class Journal {
     private long[] answers = new long[16];
     private int answered;
     private final List<Images> renamings = new ArrayList<>();
-    private Runnable likeness = () -> {};
+    private Runnable symmetryCheck = () -> {};
     private boolean on;
     private boolean whole;
 
@@ -118,20 +118,20 @@ public final class Journal {
     }
 
     /// Sets the symmetry check to run on replay.
-    void takeLikeness(Runnable asking) {
-        likeness = asking;
+    void setSymmetryCheck(Runnable computation) {
+        symmetryCheck = computation;
     }
 
-    void askLikeness() {
-        likeness.run();
+    void runSymmetryCheck() {
+        symmetryCheck.run();
     }
 
     /// Records a computation as one entry. Nested computations are omitted, because replay
     /// repeats them in the same order.
-    void asWhole(Question question, Runnable asking) {
+    void recordAsOne(Question question, Runnable computation) {
         whole = true;
         try {
-            asking.run();
+            computation.run();
         } finally {
             whole = false;
         }
@@ -139,7 +139,7 @@ public final class Journal {
     }
 
     /// Adds a cell's result hash to the next entry.
-    void asked(LocalCell cell, long answer) {
+    void evaluated(LocalCell cell, long answer) {
         if (on) {
             if (answered == 0) {
                 cells.clear();

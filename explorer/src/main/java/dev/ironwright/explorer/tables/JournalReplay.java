@@ -29,13 +29,13 @@ final class JournalReplay {
     /// Replays a journal into empty tables. The caller must hold the lock on the tables.
     ///
     /// @throws CheckpointException if a result differs
-    void tell(ImmutableLongArray journal) {
+    void replay(ImmutableLongArray journal) {
         tables.journal().begin();
         int at = 0;
         while (at < journal.length()) {
             var entry = Journal.entry(journal, at);
             var expected = journal.subArray(at, at + entry.length());
-            ask(entry);
+            replay(entry);
             var found = tables.journal().drain();
             if (!found.equals(expected)) {
                 throw CheckpointException.modelChanged(difference(entry, found));
@@ -44,7 +44,7 @@ final class JournalReplay {
         }
     }
 
-    private void ask(Entry entry) {
+    private void replay(Entry entry) {
         try {
             switch (entry.question()) {
                 case INITIAL -> tables.initial();
@@ -63,12 +63,12 @@ final class JournalReplay {
                         CHANNEL_FAULTS,
                         HOST_STATES,
                         HOSTS ->
-                        rows.ask(entry);
+                        rows.replay(entry);
                 case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE ->
                         tables.journal()
                                 .renaming(entry.a())
-                                .ask(entry.question(), entry.b(), entry.c());
-                case LIKENESS -> tables.journal().askLikeness();
+                                .replay(entry.question(), entry.b(), entry.c());
+                case SYMMETRY_CHECK -> tables.journal().runSymmetryCheck();
             }
         } catch (MistakeException e) {
             throw CheckpointException.modelChanged(e.mistake().what());
@@ -81,14 +81,17 @@ final class JournalReplay {
         return switch (entry.question()) {
             case INITIAL -> "the initial states or their order differ";
             case SENT -> "the network differs";
-            case GHOST -> "a step has a different effect on the ghost variables " + ghosts.value(entry.a());
-            case SEEN, FOLDED -> "the inbox filter differs in the action " + rows.inboxAction(entry);
+            case GHOST ->
+                    "a step has a different effect on the ghost variables "
+                            + ghosts.value(entry.a());
+            case SEEN, FOLDED ->
+                    "the inbox filter differs in the action " + rows.inboxAction(entry);
             case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE -> "the declared symmetry differs";
             case ENVIRONMENT, CHANNEL_FAULTS -> "the faults or clocks differ";
             case CRASH ->
                     "a crash has a different result for "
                             + tables.instance().hosts().get(entry.a());
-            case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, HOST_STATES, HOSTS, LIKENESS ->
+            case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, HOST_STATES, HOSTS, SYMMETRY_CHECK ->
                     cell(entry, found);
         };
     }

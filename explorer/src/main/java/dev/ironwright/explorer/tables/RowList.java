@@ -31,8 +31,8 @@ final class RowList {
     private final Cells cells;
     private final int many;
     private final List<Recent> recent = new ArrayList<>();
-    private final Map<RowUse, RowUse> usesOfForgotten = new HashMap<>();
-    private RowUse[] forgotten = new RowUse[0];
+    private final Map<RowUse, RowUse> usesOfEvicted = new HashMap<>();
+    private RowUse[] evicted = new RowUse[0];
     private volatile Row[] rows = new Row[64];
     private int count;
 
@@ -81,17 +81,17 @@ final class RowList {
         }
         rows[count++] = row;
         map.put(a, b, row);
-        if (cells.mayBeForgotten()) {
+        if (cells.mayEvict()) {
             recent.add(new Recent(row, builder.cells(), map, a, b));
             if (recent.size() == many) {
-                forgetWhatWasNotMet();
+                evictUnused();
             }
         }
         return row;
     }
 
     private Row putBack(RowMap map, int a, int b, Row.Builder builder, int id) {
-        builder.cells().forEach(cells::recall);
+        builder.cells().forEach(cells::restoreEvicted);
         var row = builder.again().build(id);
         rows[id] = row;
         map.put(a, b, row);
@@ -99,24 +99,24 @@ final class RowList {
     }
 
     @SuppressWarnings("NullAway") // null marks an evicted row
-    private void forgetWhatWasNotMet() {
+    private void evictUnused() {
         long met = recent.stream().filter(each -> each.row.wasMet()).count();
         if (FEW * met <= recent.size()) {
-            forgotten = Arrays.copyOf(forgotten, rows.length);
+            evicted = Arrays.copyOf(evicted, rows.length);
             for (var each : recent) {
                 if (!each.row.wasMet()) {
                     var use = each.row.use();
-                    forgotten[each.row.id] = usesOfForgotten.computeIfAbsent(use, it -> it);
+                    evicted[each.row.id] = usesOfEvicted.computeIfAbsent(use, it -> it);
                     rows[each.row.id] = null;
                     each.map.forget(each.a, each.b);
-                    each.cells.forEach(cells::forget);
+                    each.cells.forEach(cells::evict);
                 }
             }
         }
         recent.clear();
     }
 
-    boolean isForgotten(int id) {
+    boolean isEvicted(int id) {
         return rows[id] == null;
     }
 
@@ -127,6 +127,6 @@ final class RowList {
     /// Returns the coverage that each use of a row contributes.
     RowUse use(int id) {
         var row = rows[id];
-        return row == null ? forgotten[id] : row.use();
+        return row == null ? evicted[id] : row.use();
     }
 }

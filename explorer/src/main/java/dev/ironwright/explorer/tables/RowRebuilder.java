@@ -18,7 +18,7 @@ final class RowRebuilder {
     }
 
     /// Replays a journal entry for a row or an inbox.
-    void ask(Journal.Entry entry) {
+    void replay(Journal.Entry entry) {
         int a = entry.a();
         int b = entry.b();
         int c = entry.c();
@@ -36,32 +36,34 @@ final class RowRebuilder {
             case ENVIRONMENT -> tables.rowTable().environment().buildAlone(a);
             case CRASH -> tables.rowTable().environment().buildCrash(a, b, c);
             case CHANNEL_FAULTS ->
-                    tables.rowTable().environment().buildDisturbed(tables.channelAt(a), b, c);
-            case INITIAL, SENT, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, LIKENESS ->
-                    throw new IllegalArgumentException("expected a journal entry for a table row, but found " + entry.question());
+                    tables.rowTable().environment().buildChannelFaults(tables.channelAt(a), b, c);
+            case INITIAL, SENT, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, SYMMETRY_CHECK ->
+                    throw new IllegalArgumentException(
+                            "expected a journal entry for a table row, but found "
+                                    + entry.question());
         }
     }
 
     /// Rebuilds the evicted rows.
-    void recall() {
+    void restoreEvicted() {
         for (int host = 0; host < tables.hosts(); host++) {
             int self = host;
-            recall(rows.ownRows[host], (state, _) -> rows.buildOwn(self, state));
-            recall(
+            restoreEvicted(rows.ownRows[host], (state, _) -> rows.buildOwn(self, state));
+            restoreEvicted(
                     rows.sharingRows[host],
                     (state, shared) -> rows.buildSharing(self, state, shared));
         }
         for (var pair : rows.pairs) {
-            recall(pair.rows(), (state, other) -> rows.buildPair(pair, state, other));
+            restoreEvicted(pair.rows(), (state, other) -> rows.buildPair(pair, state, other));
         }
-        recall(rows.aloneRows, (shared, _) -> rows.buildAlone(shared));
+        restoreEvicted(rows.aloneRows, (shared, _) -> rows.buildAlone(shared));
         for (var hostsReader : rows.hostsReaders) {
-            recall(
+            restoreEvicted(
                     hostsReader.rows(),
                     (shared, states) -> rows.buildHosts(hostsReader, shared, states));
         }
         for (var reader : rows.readers) {
-            recall(reader.rows(), (state, inbox) -> rows.buildInbox(reader, state, inbox));
+            restoreEvicted(reader.rows(), (state, inbox) -> rows.buildInbox(reader, state, inbox));
         }
     }
 
@@ -71,9 +73,9 @@ final class RowRebuilder {
         Row build(int a, int b);
     }
 
-    private void recall(RowMap map, Building building) {
+    private void restoreEvicted(RowMap map, Building building) {
         map.forEach((a, b, id) -> {
-            if (list.isForgotten(id)) {
+            if (list.isEvicted(id)) {
                 var _ = building.build(a, b);
             }
         });

@@ -245,7 +245,7 @@ final class Rows {
                 var key = new LocalCell.Key(action, host, state, -1);
                 moves.add(row, new From(state, -1, -1, 0), cells.reached(key, self, self));
             }
-            return told(Question.OWN, host, state, 0, list.put(ownRows[host], state, 0, row));
+            return journaled(Question.OWN, host, state, 0, list.put(ownRows[host], state, 0, row));
         }
     }
 
@@ -268,7 +268,7 @@ final class Rows {
                 moves.add(row, new From(state, -1, other, 0), cells.reached(key, self, read));
             }
             var built = list.put(pair.rows(), state, other, row);
-            return told(Question.PAIR, pair.place(), state, other, built);
+            return journaled(Question.PAIR, pair.place(), state, other, built);
         }
     }
 
@@ -286,7 +286,7 @@ final class Rows {
                 moves.add(row, new From(state, -1, shared, 0), cells.reached(key, self, read));
             }
             var built = list.put(sharingRows[host], state, shared, row);
-            return told(Question.SHARING, host, state, shared, built);
+            return journaled(Question.SHARING, host, state, shared, built);
         }
     }
 
@@ -304,7 +304,7 @@ final class Rows {
                         var key = new LocalCell.Key(i, -1, shared, -1);
                         moves.add(row, new From(-1, -1, shared, 0), cells.reached(key, self, self));
                     });
-            return told(Question.ALONE, shared, 0, 0, list.put(aloneRows, shared, 0, row));
+            return journaled(Question.ALONE, shared, 0, 0, list.put(aloneRows, shared, 0, row));
         }
     }
 
@@ -319,7 +319,7 @@ final class Rows {
             var cell = cells.reached(key, tables.shared(shared), hostsReader.value(states));
             moves.add(row, new From(-1, -1, shared, 0), cell);
             var built = list.put(hostsReader.rows(), shared, states, row);
-            return told(Question.HOSTS, hostsReader.action(), shared, states, built);
+            return journaled(Question.HOSTS, hostsReader.action(), shared, states, built);
         }
     }
 
@@ -337,7 +337,7 @@ final class Rows {
                     new From(state, -1, -1, 0),
                     cells.reached(key, self, reader.reader().value(inbox)));
             var built = list.put(reader.rows(), state, inbox, row);
-            return told(Question.INBOX, reader.place(), state, inbox, built);
+            return journaled(Question.INBOX, reader.place(), state, inbox, built);
         }
     }
 
@@ -350,7 +350,7 @@ final class Rows {
             var row = builder(channel.to(), channel.slot());
             deliveries.add(row, channel, state, content);
             var built = list.put(rows(channel), state, content, row);
-            return told(Question.CHANNEL, channel.slot(), state, content, built);
+            return journaled(Question.CHANNEL, channel.slot(), state, content, built);
         }
     }
 
@@ -364,7 +364,7 @@ final class Rows {
     }
 
     /// Journals a new row, unless it was rebuilt after eviction.
-    Row told(Question question, int a, int b, int c, Row row) {
+    Row journaled(Question question, int a, int b, int c, Row row) {
         if (row.again) {
             tables.journal().skip();
         } else if (tables.journal().isOn()) {

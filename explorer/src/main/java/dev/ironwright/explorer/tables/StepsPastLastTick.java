@@ -1,9 +1,9 @@
 package dev.ironwright.explorer.tables;
 
-import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
@@ -29,7 +29,7 @@ final class StepsPastLastTick {
     }
 
     /// True when every clock shows its last tick, and some host would take a step at a later one.
-    boolean wake(int[] state) {
+    boolean enablesStep(int[] state) {
         var clocks = tables.instance().setup().faults().clocks();
         if (clocks.isEmpty()) {
             return false;
@@ -38,17 +38,20 @@ final class StepsPastLastTick {
         return tables.ask(
                 type,
                 "setup",
-                () -> wake(new Values(tables).of(state), clocks.get().last()),
+                () -> enablesStep(new Values(tables).of(state), clocks.get().last()),
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
                                 Mistake.Site.of(type, "setup"),
-                                "evaluating the model beyond its last clock tick threw " + thrown.getClass().getSimpleName() + StepMistakes.detail(thrown),
-                                "Deadlock detection tries later ticks. Remove code" + " that depends on the clock bound."));
+                                "evaluating the model beyond its last clock tick threw "
+                                        + thrown.getClass().getSimpleName()
+                                        + StepMistakes.detail(thrown),
+                                "Deadlock detection tries later ticks. Remove code"
+                                        + " that depends on the clock bound."));
     }
 
     /// Ignores errors at later ticks, for which the model was not written.
-    private boolean wake(GlobalState state, int last) {
+    private boolean enablesStep(GlobalState state, int last) {
         var now = state.environment().orElseThrow();
         int end = 2 * last + 1;
         try {

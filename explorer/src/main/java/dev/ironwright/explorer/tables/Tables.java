@@ -144,7 +144,7 @@ public final class Tables {
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
     public void retell(ImmutableLongArray written) {
         synchronized (this) {
-            new JournalReplay(this, rows, ghosts, transitions).tell(written);
+            new JournalReplay(this, rows, ghosts, transitions).replay(written);
         }
     }
 
@@ -304,7 +304,7 @@ public final class Tables {
     /// Returns every action evaluation as model values.
     public List<Cell> cellValues() {
         synchronized (this) {
-            rows.recall();
+            rows.restoreEvicted();
             return cells.all();
         }
     }
@@ -372,7 +372,7 @@ public final class Tables {
     ///
     /// @param state a state without enabled actions
     public boolean waitsForClocks(int[] state) {
-        return stepsPastLastTick.wake(state);
+        return stepsPastLastTick.enablesStep(state);
     }
 
     /// The difference in fingerprint that a transition makes to a state.
@@ -403,13 +403,13 @@ public final class Tables {
 
     /// Like [#initial()], but can be stopped.
     ///
-    /// @throws CutException if `goOn` returns false
-    public List<int[]> initial(BooleanSupplier goOn) {
+    /// @throws CutException if `proceed` returns false
+    public List<int[]> initial(BooleanSupplier proceed) {
         synchronized (this) {
             var values = new Values(this);
             var all =
                     starts.isEmpty()
-                            ? new InitialStates(this, goOn).all()
+                            ? new InitialStates(this, proceed).all()
                             : starts.stream().map(values::idsOf).toList();
             long word = all.size();
             for (var state : all) {

@@ -125,7 +125,9 @@ public final class Values {
     private static void require(String what, Object found, Object wanted) {
         if (!found.equals(wanted)) {
             throw new IllegalArgumentException(
-                    ("the state belongs to a different model instance: '%s' is %s, but" + " should be %s").formatted(what, found, wanted));
+                    ("the state belongs to a different model instance: '%s' is %s, but"
+                                    + " should be %s")
+                            .formatted(what, found, wanted));
         }
     }
 }

@@ -77,20 +77,20 @@ class StepperTest {
     @Test
     void aStateOfAnotherSystemIsRefused() {
         var none = new HostId("nobody", 3);
-        assertRefused(state(List.of(SENT)), "hosts=[sender0]");
-        assertRefused(state(List.of(READ, SENT)), "hosts=[reader0, sender0]");
+        assertRefused(state(List.of(SENT)), "'hosts' is [sender0]");
+        assertRefused(state(List.of(READ, SENT)), "'hosts' is [reader0, sender0]");
         assertRefused(
                 state(List.of(SENT, new At<>(READER, new Sender(0)))),
-                "host=reader0 state=Sender[sent=0] wanted=Reader");
+                "reader0 has the state Sender[sent=0], but its role requires a Reader");
         assertRefused(
                 state(List.of(SENT, READ), new Packet<>(SENDER, none, new Letter(1))),
-                "packet=sender0→nobody3 Letter[number=1]");
+                "the packet sender0→nobody3 Letter[number=1]");
         assertRefused(
                 new GlobalState(List.of(SENT, READ), List.of(), Optional.of(1), Optional.empty()),
-                "shared=true wanted=false");
+                "'shared' is true, but should be false");
         assertRefused(
                 new GlobalState(List.of(SENT, READ), List.of(), Optional.empty(), Optional.of(1)),
-                "ghost=true wanted=false");
+                "'ghost' is true, but should be false");
     }
 
     private void assertRefused(GlobalState state, String says) {

@@ -49,7 +49,7 @@ class ChunkLogTest {
     private static void assertReached(ChunkLog log, int number, int size) {
         for (int i = 0; i < size; i++) {
             long state = (long) number * Chunk.CAPACITY + i;
-            assertEquals(Predecessor.of(3 * state, i), log.way(state));
+            assertEquals(Predecessor.of(3 * state, i), log.predecessor(state));
         }
     }
 
@@ -118,7 +118,7 @@ class ChunkLogTest {
     void aLastingLogIsReadAgainUpToWhereItEnded(@TempDir Path folder) throws IOException {
         var file = folder.resolve("states");
         long end;
-        try (var log = ChunkLog.lasting(file, 0, 0, 0)) {
+        try (var log = ChunkLog.persistent(file, 0, 0, 0)) {
             for (int i = 0; i < 5; i++) {
                 log.seal(fill(log));
             }
@@ -126,7 +126,7 @@ class ChunkLogTest {
             log.seal(fill(log));
             log.force();
         }
-        try (var log = ChunkLog.lasting(file, end, 5, 0)) {
+        try (var log = ChunkLog.persistent(file, end, 5, 0)) {
             assertEquals(end, Files.size(file));
             var read = new ArrayList<Integer>();
             log.readAll(
@@ -146,12 +146,12 @@ class ChunkLogTest {
     @ValueSource(ints = {0, 3, 4, 9, 17, 21, 30, 1000, 8000})
     void aChangedByteIsNeverReadAsAWay(int place, @TempDir Path folder) throws IOException {
         var file = folder.resolve("states");
-        try (var log = ChunkLog.lasting(file, 0, 0, 0)) {
+        try (var log = ChunkLog.persistent(file, 0, 0, 0)) {
             log.seal(fill(log));
             var bytes = Files.readAllBytes(file);
             bytes[place] ^= 4;
             Files.write(file, bytes);
-            assertThrows(DamageException.class, () -> log.way(0));
+            assertThrows(DamageException.class, () -> log.predecessor(0));
             assertThrows(DamageException.class, () -> log.take(0));
         }
     }
@@ -161,8 +161,9 @@ class ChunkLogTest {
         var file = folder.resolve("states");
         Files.write(file, new byte[7]);
         var thrown =
-                assertThrows(DamageException.class, () -> ChunkLog.lasting(file, 8, 1, 0).close());
-        assertTrue(thrown.getMessage().contains("bytes=7 wanted=8"), thrown.getMessage());
+                assertThrows(
+                        DamageException.class, () -> ChunkLog.persistent(file, 8, 1, 0).close());
+        assertTrue(thrown.getMessage().contains("7 of 8 bytes"), thrown.getMessage());
     }
 
     @Test

@@ -50,7 +50,7 @@ class RowListTest {
         assertEquals(expected, explore(forgetting));
         boolean forgot =
                 IntStream.range(0, forgetting.rowCount())
-                        .anyMatch(forgetting.rowTable()::isForgotten);
+                        .anyMatch(forgetting.rowTable()::isEvicted);
         assertEquals(expected, explore(forgetting));
         assertEquals(keeping.rowCount(), forgetting.rowCount());
         for (int row = 0; row < keeping.rowCount(); row++) {

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.explorer.tables.Values;

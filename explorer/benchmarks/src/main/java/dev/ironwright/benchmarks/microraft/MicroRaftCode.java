@@ -37,7 +37,8 @@ public final class MicroRaftCode implements HostCode {
 
     @Override
     public Host start(HostName self, List<HostName> hosts, Map<String, String> parameters) {
-        throw new UnsupportedOperationException("start MicroRaft servers with MicroRaftServer instead");
+        throw new UnsupportedOperationException(
+                "start MicroRaft servers with MicroRaftServer instead");
     }
 
     @Override

@@ -82,7 +82,10 @@ final class RaftMessages {
                 begin(out, 6, it);
                 out.writeBoolean(it.isGranted());
             }
-            default -> throw new IOException("the benchmark does not support the Raft message " + message.getClass().getSimpleName());
+            default ->
+                    throw new IOException(
+                            "the benchmark does not support the Raft message "
+                                    + message.getClass().getSimpleName());
         }
         return bytes.toByteArray();
     }

@@ -1,7 +1,8 @@
 package dev.ironwright.benchmarks.servers;
 
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.Benchmark;
 import dev.ironwright.runtime.Client;
@@ -15,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

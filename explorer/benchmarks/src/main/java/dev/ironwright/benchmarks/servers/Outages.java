@@ -86,7 +86,8 @@ final class Outages {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new IOException("no server reached the expected state within " + PATIENCE.toSeconds() + " s");
+        throw new IOException(
+                "no server reached the expected state within " + PATIENCE.toSeconds() + " s");
     }
 
     /// A client that sends requests sequentially, and records the longest gap between

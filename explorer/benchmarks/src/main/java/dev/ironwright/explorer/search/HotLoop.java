@@ -50,7 +50,8 @@ public class HotLoop {
             level = expand(level);
         }
         if (worker.generated() != GENERATED) {
-            throw new IllegalStateException("unexpected number of generated states: " + worker.generated());
+            throw new IllegalStateException(
+                    "unexpected number of generated states: " + worker.generated());
         }
     }
 

@@ -3,7 +3,7 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Invariant;

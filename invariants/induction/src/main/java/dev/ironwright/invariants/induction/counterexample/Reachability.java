@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.search.Explorer;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.PatternMonitor.Wanted;

@@ -1,9 +1,16 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Frontier;
+import dev.ironwright.explorer.search.InitialStateFilter;
+import dev.ironwright.explorer.search.RowCounts;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.StateSink;
+import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.FingerprintSet;
@@ -24,8 +31,7 @@ import java.util.stream.IntStream;
 final class CheckpointRecheck implements StateSink {
 
     private final Tables tables;
-    private final Monitor monitor;
-    private final Plan plan;
+    private final SearchContext context;
     private final StateReduction reduction;
     private final FingerprintSet seen;
     private final ChunkLog log;
@@ -35,23 +41,13 @@ final class CheckpointRecheck implements StateSink {
     private final LongAdder balance = new LongAdder();
 
     CheckpointRecheck(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            StateReduction reduction,
-            FingerprintSet seen,
-            ChunkLog log) {
-        this.tables = tables;
-        this.monitor = monitor;
-        this.plan = plan;
+            SearchContext context, StateReduction reduction, FingerprintSet seen, ChunkLog log) {
+        tables = context.tables();
+        this.context = context;
         this.reduction = reduction;
         this.seen = seen;
         this.log = log;
-        findings = newFindings();
-    }
-
-    private Findings newFindings() {
-        return new Findings(monitor.goalNames().size(), plan.keepsGoing());
+        findings = context.newFindings();
     }
 
     /// @throws dev.ironwright.explorer.CheckpointException if the results differ
@@ -66,7 +62,7 @@ final class CheckpointRecheck implements StateSink {
         var chunks = new Frontier(log, 0, log.chunks());
         int expanded = saved.position().level().next();
         var tasks =
-                IntStream.range(0, plan.workers())
+                IntStream.range(0, context.plan().workers())
                         .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, proceed)))
                         .toList();
         var workers = tasks.stream().map(task -> pool.await(task, tick)).toList();
@@ -82,12 +78,13 @@ final class CheckpointRecheck implements StateSink {
 
     private void enter(List<int[]> initial) {
         reduction.begin(initial);
-        var filter = new InitialStateFilter(tables, monitor, findings, new RowCounts(tables));
+        var filter =
+                new InitialStateFilter(tables, context.monitor(), findings, new RowCounts(tables));
         for (int i = 0; i < initial.size(); i++) {
             var state = reduction.representative(initial.get(i));
-            long key = reduction.word(state, tables);
+            long key = reduction.key(state, tables);
             if (seen.add(key) && filter.admits(state, i)) {
-                filter.watch(state, add(key, 0, state, tables.slots()));
+                filter.check(state, add(key, 0, state, tables.slots()));
             }
         }
     }
@@ -98,7 +95,7 @@ final class CheckpointRecheck implements StateSink {
         for (var chunk = chunks.take(); chunk != null; chunk = chunks.take()) {
             for (int i = 0; i < chunk.size(); i++) {
                 chunk.get(i, state, tables.slots());
-                balance.add(-hash(reduction.word(state, tables)));
+                balance.add(-hash(reduction.key(state, tables)));
             }
             if (chunk.number() < expanded) {
                 worker.expand(chunk);
@@ -111,15 +108,15 @@ final class CheckpointRecheck implements StateSink {
     }
 
     private Worker worker(Findings into) {
-        var worker = reduction.worker(monitor, seen, into, plan.deadlock());
-        worker.expandOthers();
-        worker.out = this;
+        var worker = reduction.worker(context.monitor(), seen, into, context.plan().deadlock());
+        worker.assumeUncheckedParents();
+        worker.writeTo(this);
         return worker;
     }
 
     private void compare(Manifest.Counts counts, List<Worker> workers) {
         reduction.verify();
-        var saved = newFindings();
+        var saved = context.newFindings();
         require(counts.found().length() >= saved.saved().length(), "the goals differ");
         require((counts.found().length() - saved.saved().length()) % 3 == 0, "the goals differ");
         saved.restore(counts.found());
@@ -128,7 +125,7 @@ final class CheckpointRecheck implements StateSink {
         require(
                 sameStates
                         && workers.stream().mapToLong(Worker::generated).sum() == counts.generated()
-                        && workers.stream().mapToLong(it -> it.tally().stopped()).sum()
+                        && workers.stream().mapToLong(it -> it.counts().stopped()).sum()
                                 == counts.stopped(),
                 "the reachable states or their steps differ");
     }
@@ -149,34 +146,34 @@ final class CheckpointRecheck implements StateSink {
                             .formatted(claims.get(broken.claim()).name()));
         }
         require(
-                saved.stuck()
-                        .map(it -> findingsFrom(it).stuck().isPresent())
-                        .orElse(findings.stuck().isEmpty()),
+                saved.deadlock()
+                        .map(it -> findingsFrom(it).deadlock().isPresent())
+                        .orElse(findings.deadlock().isEmpty()),
                 "the deadlocks among the saved states differ");
-        for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
+        for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
             require(
                     saved.met(goal) ? meets(saved.goalState(goal), goal) : !findings.met(goal),
                     "goal %s is reached in different states"
-                            .formatted(monitor.goalNames().get(goal)));
+                            .formatted(context.monitor().goalNames().get(goal)));
         }
     }
 
     private boolean meets(long number, int goal) {
-        return monitor.meets(goal, Arrival.at(state(number)));
+        return context.monitor().meets(goal, Arrival.at(state(number)));
     }
 
-    private boolean isReproduced(Findings.Broken broken) {
+    private boolean isReproduced(Findings.Violation broken) {
         if (broken.state() >= 0 && broken.ordinal() < 0) {
-            return monitor.breaks(broken.claim(), Arrival.at(state(broken.state())));
+            return context.monitor().breaks(broken.claim(), Arrival.at(state(broken.state())));
         }
         return findings.broken().contains(broken)
                 || (broken.state() >= 0 && findingsFrom(broken.state()).broken().contains(broken));
     }
 
     private Findings findingsFrom(long number) {
-        var found = newFindings();
+        var found = context.newFindings();
         var state = state(number);
-        worker(found).expand(state, reduction.word(state, tables), number, this);
+        worker(found).expand(state, reduction.key(state, tables), number, this);
         return found;
     }
 

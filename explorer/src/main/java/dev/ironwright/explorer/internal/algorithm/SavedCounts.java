@@ -1,8 +1,12 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.RowCounts;
+import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.List;
@@ -14,7 +18,7 @@ import java.util.stream.IntStream;
 record SavedCounts(Tables tables, List<Worker> workers) {
 
     Counts of(long initialDistinct, long nanos, WorkerTotals totals, Findings findings) {
-        workers.forEach(worker -> worker.tally().settle());
+        workers.forEach(worker -> worker.counts().flushBundles());
         var model = tables.instance().model();
         return new Counts(
                 initialDistinct,
@@ -24,7 +28,7 @@ record SavedCounts(Tables tables, List<Worker> workers) {
                 nanos,
                 sums(tables.rowCount(), RowCounts::visits),
                 sums(model.actions().size(), RowCounts::fresh),
-                totals.asked(),
+                totals.evaluatedTuples(),
                 findings.saved(),
                 sums(model.claims().size(), RowCounts::leftOut),
                 totals.stopped());
@@ -37,6 +41,6 @@ record SavedCounts(Tables tables, List<Worker> workers) {
     private ImmutableLongArray sums(int count, ToLongBiFunction<RowCounts, Integer> counter) {
         return ImmutableLongArray.copyOf(
                 IntStream.range(0, count)
-                        .mapToLong(i -> sum(it -> counter.applyAsLong(it.tally(), i))));
+                        .mapToLong(i -> sum(it -> counter.applyAsLong(it.counts(), i))));
     }
 }

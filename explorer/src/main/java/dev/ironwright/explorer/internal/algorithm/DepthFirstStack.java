@@ -1,5 +1,8 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
+import dev.ironwright.explorer.search.PredecessorLookup;
+import dev.ironwright.explorer.search.StateSink;
+import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.DepthMap;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseable {
 
     /// The number of the state being expanded; those of its new successors follow.
-    private static final long HERE = 0;
+    private static final long CURRENT = 0;
 
     private static final long KEPT = 1L << 40;
 
@@ -29,18 +32,18 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     /// @param ordinal the index of the transition that reached it, or its index among the
     ///   initial states
     @SuppressWarnings("ArrayRecordComponent")
-    private record Waiting(int[] state, long fingerprint, int depth, int ordinal) {}
+    private record Entry(int[] state, long fingerprint, int depth, int ordinal) {}
 
     private final int maxDepth;
     private final FingerprintSet fingerprints = new FingerprintSet();
     private final VisitedSet visited;
     private final DepthMap depths = new DepthMap();
     private final boolean limited;
-    private final ArrayList<Waiting> stack = new ArrayList<>();
+    private final ArrayList<Entry> stack = new ArrayList<>();
     private final List<List<Integer>> kept = new ArrayList<>();
 
     /// The transition indexes along the path to the current state.
-    private int[] way = new int[64];
+    private int[] path = new int[64];
 
     /// How many states have each depth.
     private long[] levels = new long[64];
@@ -62,7 +65,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     /// Returns the off-heap memory in use, in bytes.
-    long outside() {
+    long offHeapBytes() {
         return fingerprints.bytes();
     }
 
@@ -71,9 +74,9 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     /// Expands states until the stack is empty or the search is stopped.
-    void expand(Worker worker, BooleanSupplier goOn) {
+    void expand(Worker worker, BooleanSupplier proceed) {
         Collections.reverse(stack);
-        while (!stack.isEmpty() && goOn.getAsBoolean()) {
+        while (!stack.isEmpty() && proceed.getAsBoolean()) {
             var next = stack.removeLast();
             if (limited && depths.depth(next.fingerprint) < next.depth) {
                 continue; // Already expanded at a smaller depth.
@@ -82,7 +85,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
             int waiting = stack.size();
             long generated = worker.generated();
             boolean first = !limited || depths.expand(next.fingerprint);
-            worker.expand(next.state, next.fingerprint, HERE, this);
+            worker.expand(next.state, next.fingerprint, CURRENT, this);
             if (!first) {
                 generatedAgain = generatedAgain + worker.generated() - generated;
             }
@@ -90,12 +93,12 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         }
     }
 
-    private void descendTo(Waiting next) {
+    private void descendTo(Entry next) {
         depth = next.depth;
-        if (depth > way.length) {
-            way = Arrays.copyOf(way, 2 * way.length);
+        if (depth > path.length) {
+            path = Arrays.copyOf(path, 2 * path.length);
         }
-        way[depth - 1] = next.ordinal;
+        path[depth - 1] = next.ordinal;
         steps.clear();
         depths.at(depth + 1);
     }
@@ -109,7 +112,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
         found = Arrays.copyOf(state, slotsInUse);
         foundFingerprint = fingerprint;
-        return HERE + steps.size() + 1;
+        return CURRENT + steps.size() + 1;
     }
 
     @Override
@@ -135,7 +138,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
             foundAgain = foundAgain + 1;
         }
         if (at < maxDepth) {
-            stack.add(new Waiting(found, foundFingerprint, at, ordinal));
+            stack.add(new Entry(found, foundFingerprint, at, ordinal));
         }
     }
 
@@ -151,8 +154,8 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         if (number >= KEPT) {
             return kept.get((int) (number - KEPT));
         }
-        var ordinals = IntStream.of(way).limit(depth).boxed();
-        var last = number == HERE ? List.<Integer>of() : List.of(steps.get((int) number - 1));
+        var ordinals = IntStream.of(path).limit(depth).boxed();
+        var last = number == CURRENT ? List.<Integer>of() : List.of(steps.get((int) number - 1));
         return Stream.concat(ordinals, last.stream()).toList();
     }
 

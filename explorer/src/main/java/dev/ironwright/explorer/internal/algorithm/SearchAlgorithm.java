@@ -1,10 +1,8 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
-import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.SymmetryUse;
-import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.Worker;
 
 /// A state-space search algorithm. All implementations expand states with a [Worker], and
 /// differ in the order of expansion.
@@ -12,17 +10,11 @@ sealed interface SearchAlgorithm extends AutoCloseable
         permits BreadthFirst, ClusterSearch, DepthFirst, IterativeDeepening {
 
     /// Creates the algorithm that the plan specifies.
-    static SearchAlgorithm of(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener) {
-        return switch (plan.order()) {
-            case BREADTH_FIRST -> new BreadthFirst(tables, monitor, plan, control, listener);
-            case DEPTH_FIRST -> new DepthFirst(tables, monitor, plan, control, listener);
-            case ITERATIVE_DEEPENING ->
-                    new IterativeDeepening(tables, monitor, plan, control, listener);
+    static SearchAlgorithm of(SearchContext context) {
+        return switch (context.plan().order()) {
+            case BREADTH_FIRST -> new BreadthFirst(context);
+            case DEPTH_FIRST -> new DepthFirst(context);
+            case ITERATIVE_DEEPENING -> new IterativeDeepening(context);
         };
     }
 

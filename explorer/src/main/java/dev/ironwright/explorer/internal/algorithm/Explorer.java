@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 
@@ -9,6 +9,8 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.cluster.Cluster;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.tables.Tables;
 
 /// The entry point for exhaustive state-space search, in one process or on a cluster.
@@ -31,7 +33,8 @@ public final class Explorer {
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var report = new PartialOrderStrategy(tables, monitor, plan, control, listener).explore();
+        var context = new SearchContext(tables, monitor, plan, control, listener);
+        var report = new PartialOrderStrategy(context).explore();
         listener.on(new Progress.Ended(report));
         return report;
     }
@@ -48,10 +51,9 @@ public final class Explorer {
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var search = new ClusterSearch(tables, monitor, plan, control, listener, cluster);
-        var report =
-                new PartialOrderStrategy(tables, monitor, plan, control, listener)
-                        .run(search, PartialOrderUse.NONE);
+        var context = new SearchContext(tables, monitor, plan, control, listener);
+        var search = new ClusterSearch(context, cluster);
+        var report = new PartialOrderStrategy(context).run(search, PartialOrderUse.NONE);
         listener.on(new Progress.Ended(report));
         return report;
     }

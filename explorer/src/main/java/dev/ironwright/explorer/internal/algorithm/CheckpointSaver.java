@@ -1,16 +1,17 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
-import dev.ironwright.explorer.checkpoint.CheckpointErrors;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage.Identity;
+import dev.ironwright.explorer.checkpoint.CheckpointErrors;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
 import dev.ironwright.explorer.checkpoint.Manifest.Level;
 import dev.ironwright.explorer.checkpoint.Manifest.Position;
 import dev.ironwright.explorer.checkpoint.Subject;
+import dev.ironwright.explorer.internal.distributed.LevelStore;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.DamageException;
@@ -53,7 +54,9 @@ final class CheckpointSaver implements AutoCloseable {
         needsRecheck = saved.isPresent() && Subject.needsRecheck(saved.get().subject(), subject);
         if (saved.isPresent() && LevelStore.isOfCluster(saved.get())) {
             throw new CheckpointException(
-                    ("the checkpoint in %s was written by a cluster search. Resume it" + " on a cluster.").formatted(wanted.folder()));
+                    ("the checkpoint in %s was written by a cluster search. Resume it"
+                                    + " on a cluster.")
+                            .formatted(wanted.folder()));
         }
         folder =
                 saved.isPresent()
@@ -77,7 +80,7 @@ final class CheckpointSaver implements AutoCloseable {
         long end = saved.map(it -> it.position().logEnd()).orElse(0L);
         int chunks = saved.map(it -> it.position().chunks()).orElse(0);
         try {
-            return ChunkLog.lasting(folder.log(), end, chunks, room);
+            return ChunkLog.persistent(folder.log(), end, chunks, room);
         } catch (DamageException e) {
             close();
             throw CheckpointErrors.damaged(e);
@@ -114,8 +117,7 @@ final class CheckpointSaver implements AutoCloseable {
         chunk.get(0, state, tables.slots());
         if (identity == Identity.FINGERPRINT && tables.fingerprint(state) != chunk.fingerprint(0)) {
             throw CheckpointErrors.damaged(
-                    "the journal does not match the saved states in"
-                            + wanted.folder());
+                    "the journal does not match the saved states in" + wanted.folder());
         }
     }
 

@@ -1,6 +1,5 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
@@ -15,6 +14,7 @@ import dev.ironwright.explorer.partialorder.PartialOrderSupport;
 import dev.ironwright.explorer.partialorder.Reduction;
 import dev.ironwright.explorer.partialorder.Reduction.Effort;
 import dev.ironwright.explorer.partialorder.Reduction.LearningException;
+import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.List;
@@ -28,46 +28,37 @@ import java.util.function.Function;
 final class PartialOrderStrategy {
 
     /// The state limit of the unreduced search for a shortest counterexample.
-    private static final long SHORTEST = 1 << 22;
+    private static final long MAX_SHORTENING_STATES = 1 << 22;
 
     /// The state limit of the trial.
-    private static final long TRIED = 1 << 18;
+    private static final long MAX_TRIAL_STATES = 1 << 18;
 
     /// The minimum reduction factor that justifies a restart.
-    private static final double WORTH = 2;
+    private static final double MIN_GAIN = 2;
 
     private static final PartialOrderUse REDUCED =
-            new PartialOrderUse(
-                    true, "Partial-order reduction pruned redundant interleavings.");
+            new PartialOrderUse(true, "Partial-order reduction pruned redundant interleavings.");
 
     private static final PartialOrderUse NOTHING =
             new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
     private final Tables tables;
-    private final Monitor monitor;
-    private final Plan plan;
-    private final Control control;
-    private final Progress.Listener listener;
+    private final SearchContext context;
     private Map<String, Trace> goals = Map.of();
     private PartialOrderUse tried = PartialOrderUse.NONE;
 
-    PartialOrderStrategy(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener) {
-        this.tables = tables;
-        this.monitor = monitor;
-        this.plan = plan;
-        this.control = control;
-        this.listener = listener;
+    PartialOrderStrategy(SearchContext context) {
+        tables = context.tables();
+        this.context = context;
     }
 
     Report explore() {
-        return switch (plan.partialOrder()) {
-            case OFF -> all(plan, PartialOrderUse.NONE);
-            case AUTO -> obstacle().isPresent() ? all(plan, PartialOrderUse.NONE) : auto();
+        return switch (context.plan().partialOrder()) {
+            case OFF -> unreduced(context.plan(), PartialOrderUse.NONE);
+            case AUTO ->
+                    obstacle().isPresent()
+                            ? unreduced(context.plan(), PartialOrderUse.NONE)
+                            : auto();
             case ON -> reduced();
         };
     }
@@ -76,12 +67,12 @@ final class PartialOrderStrategy {
         var why = obstacle();
         if (why.isEmpty()) {
             try {
-                return reduced(monitor.sight().orElseThrow());
+                return reduced(context.monitor().sight().orElseThrow());
             } catch (LearningException e) {
                 why = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        return all(plan, new PartialOrderUse(false, sentence(why.get())));
+        return unreduced(context.plan(), new PartialOrderUse(false, sentence(why.get())));
     }
 
     private static String sentence(String why) {
@@ -89,28 +80,29 @@ final class PartialOrderStrategy {
     }
 
     private Optional<String> obstacle() {
-        if (plan.maxDepth() < Integer.MAX_VALUE) {
+        if (context.plan().maxDepth() < Integer.MAX_VALUE) {
             return Optional.of("partial-order reduction does not preserve depth limits");
         }
-        if (plan.keepsGoing()) {
+        if (context.plan().keepsGoing()) {
             return Optional.of("partial-order reduction does not support --keep-going");
         }
-        if (plan.storage().identity() == Storage.Identity.EXACT) {
+        if (context.plan().storage().identity() == Storage.Identity.EXACT) {
             return Optional.of("partial-order reduction does not support exact state comparison");
         }
-        if (plan.storage().checkpoints().isPresent()) {
+        if (context.plan().storage().checkpoints().isPresent()) {
             return Optional.of("partial-order reduction does not support checkpoints");
         }
-        if (plan.order() != Order.BREADTH_FIRST) {
+        if (context.plan().order() != Order.BREADTH_FIRST) {
             return Optional.of("the search is not breadth-first");
         }
-        if (plan.symmetry() == Plan.Symmetry.ON) {
+        if (context.plan().symmetry() == Plan.Symmetry.ON) {
             return Optional.of("symmetry reduction is on");
         }
-        if (plan.deadlock() && PartialOrderSupport.lossCanEndDeadlock(tables.instance())) {
+        if (context.plan().deadlock()
+                && PartialOrderSupport.lossCanEndDeadlock(tables.instance())) {
             return Optional.of("the loss of a packet could hide a deadlock");
         }
-        return monitor.sight().isEmpty()
+        return context.monitor().sight().isEmpty()
                 ? Optional.of("the checked property may depend on every step")
                 : PartialOrderSupport.obstacle(tables.instance());
     }
@@ -122,7 +114,9 @@ final class PartialOrderStrategy {
         while (true) {
             var found =
                     run(
-                            inSomeOrder(plan, new StateReduction.InSomeOrder(reduction, tables)),
+                            breadthFirst(
+                                    context.plan(),
+                                    new StateReduction.ByPartialOrder(reduction, tables)),
                             REDUCED);
             if (!reduction.used()) {
                 return found.withPartialOrder(NOTHING);
@@ -140,25 +134,28 @@ final class PartialOrderStrategy {
 
     /// Searches for a shorter counterexample without the reduction, up to a state limit.
     private Optional<Report> shortest(Trace trace, Report found) {
-        if (control.stopped()) {
+        if (context.control().stopped()) {
             return Optional.empty();
         }
         var all =
-                plan.withMaxDepth(trace.transitions().size() + 2)
-                        .withMaxStates(Math.min(plan.maxStates(), SHORTEST));
-        var again = all(all, PartialOrderUse.NONE);
+                context.plan()
+                        .withMaxDepth(trace.transitions().size() + 2)
+                        .withMaxStates(Math.min(context.plan().maxStates(), MAX_SHORTENING_STATES));
+        var again = unreduced(all, PartialOrderUse.NONE);
         if (again.verdict() instanceof Verdict.HoldsWithin) {
             return Optional.of(
                     found.withPartialOrder(
                             new PartialOrderUse(
                                     true,
-                                    "Partial-order reduction pruned redundant" + " interleavings; there may be a shorter trace.")));
+                                    "Partial-order reduction pruned redundant"
+                                            + " interleavings; there may be a shorter trace.")));
         }
         return Optional.of(
                 again.withPartialOrder(
                         new PartialOrderUse(
                                 false,
-                                "Partial-order reduction found a counterexample, and" + " an unreduced search then found the shortest one.")));
+                                "Partial-order reduction found a counterexample, and"
+                                        + " an unreduced search then found the shortest one.")));
     }
 
     /// Starts without the reduction, and restarts with it if the search is large and would
@@ -166,15 +163,15 @@ final class PartialOrderStrategy {
     private Report auto() {
         var all =
                 new RestartableReduction(
-                        StateReduction.of(tables, monitor, plan), plan.many(), this::gains);
-        var report = run(inSomeOrder(plan, all), PartialOrderUse.NONE);
-        return all.turned()
-                ? knowing(report.census().depth(), reduced())
+                        StateReduction.of(context), context.plan().many(), this::isWorthwhile);
+        var report = run(breadthFirst(context.plan(), all), PartialOrderUse.NONE);
+        return all.restartRequested()
+                ? withCompleteDepth(report.census().depth(), reduced())
                 : report.withPartialOrder(tried);
     }
 
     /// Raises the depth of an incomplete result to the depth that an earlier search completed.
-    private static Report knowing(int whole, Report cut) {
+    private static Report withCompleteDepth(int whole, Report cut) {
         return cut.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
                         && depth < whole
                 ? cut.withVerdict(new Verdict.HoldsWithin(limit, whole, unreached))
@@ -182,32 +179,38 @@ final class PartialOrderStrategy {
     }
 
     /// Runs a trial with the reduction, and compares the state counts at the same depth.
-    private boolean gains(List<Long> counts) {
-        var reduction = new Reduction(tables, Effort.DEFAULT, monitor.sight().orElseThrow());
+    private boolean isWorthwhile(List<Long> counts) {
+        var reduction =
+                new Reduction(tables, Effort.DEFAULT, context.monitor().sight().orElseThrow());
         var some =
                 new RestartableReduction(
-                        new StateReduction.InSomeOrder(reduction, tables),
+                        new StateReduction.ByPartialOrder(reduction, tables),
                         Long.MAX_VALUE,
                         _ -> false);
         try {
-            var _ = run(inSomeOrder(plan.withMaxStates(TRIED), some), PartialOrderUse.NONE);
+            var _ =
+                    run(
+                            breadthFirst(context.plan().withMaxStates(MAX_TRIAL_STATES), some),
+                            PartialOrderUse.NONE);
         } catch (LearningException e) {
             tried = new PartialOrderUse(false, sentence(String.valueOf(e.getMessage())));
             return false;
         }
         int level = Math.min(counts.size(), some.counts().size()) - 1;
         double factor = counts.get(level) / (double) some.counts().get(level);
-        var why = "partial-order reduction shrinks the state space only by a factor of %.1f".formatted(factor);
+        var why =
+                "partial-order reduction shrinks the state space only by a factor of %.1f"
+                        .formatted(factor);
         tried = new PartialOrderUse(false, sentence(why));
-        return factor >= WORTH;
+        return factor >= MIN_GAIN;
     }
 
-    private Report all(Plan now, PartialOrderUse use) {
-        return run(SearchAlgorithm.of(tables, monitor, now, control, listener), use);
+    private Report unreduced(Plan now, PartialOrderUse use) {
+        return run(SearchAlgorithm.of(context.withPlan(now)), use);
     }
 
-    private BreadthFirst inSomeOrder(Plan now, StateReduction standing) {
-        return new BreadthFirst(tables, monitor, now, control, listener, standing);
+    private BreadthFirst breadthFirst(Plan now, StateReduction reduction) {
+        return new BreadthFirst(context.withPlan(now), reduction);
     }
 
     /// Runs a search and builds its report.
@@ -216,11 +219,11 @@ final class PartialOrderStrategy {
             // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
             goals = exploration.goals();
-            listener.on(new Progress.Began(Progress.Phase.TRACE));
+            context.listener().on(new Progress.Began(Progress.Phase.TRACE));
             var verdict = exploration.verdict();
             return new Report(
                     tables.instance(),
-                    plan,
+                    context.plan(),
                     verdict,
                     exploration.census(),
                     new Report.Reached(

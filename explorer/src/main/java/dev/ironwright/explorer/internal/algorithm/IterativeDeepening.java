@@ -1,10 +1,7 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
-import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.explorer.search.SearchContext;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -14,9 +11,7 @@ import java.util.Map;
 /// exhausted.
 ///
 /// Counterexamples are shortest, at the cost of expanding each level once per deeper level.
-record IterativeDeepening(
-        Tables tables, Monitor monitor, Plan plan, Control control, Progress.Listener listener)
-        implements SearchAlgorithm {
+record IterativeDeepening(SearchContext context) implements SearchAlgorithm {
 
     private static final Duration LEAST = Duration.ofMillis(1);
 
@@ -25,12 +20,14 @@ record IterativeDeepening(
         long began = System.nanoTime();
         Map<String, Trace> goals = new LinkedHashMap<>();
         for (int depth = 1; ; depth++) {
-            var rest = plan.maxTime().minusNanos(System.nanoTime() - began);
+            var rest = context.plan().maxTime().minusNanos(System.nanoTime() - began);
             var once =
-                    plan.withMaxDepth(depth).withMaxTime(rest.compareTo(LEAST) < 0 ? LEAST : rest);
-            var search = new DepthFirst(tables, monitor, once, control, listener).run();
+                    context.plan()
+                            .withMaxDepth(depth)
+                            .withMaxTime(rest.compareTo(LEAST) < 0 ? LEAST : rest);
+            var search = new DepthFirst(context.withPlan(once)).run();
             var sofar = search.after(goals, depth - 1);
-            if (!search.goesDeeper() || depth == plan.maxDepth()) {
+            if (!search.goesDeeper() || depth == context.plan().maxDepth()) {
                 return sofar;
             }
             goals = sofar.goals();

@@ -1,6 +1,9 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.cluster.LevelTask;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -29,7 +32,7 @@ final class SendingWorker extends Worker {
         this.monitor = monitor;
         openGoals = task.goals();
         this.outbox = outbox;
-        expandOthers();
+        assumeUncheckedParents();
     }
 
     /// Expands states and sends their successors.
@@ -44,20 +47,20 @@ final class SendingWorker extends Worker {
     }
 
     @Override
-    long keep(int candidate) {
+    protected long store(int candidate) {
         long parent = numbers[candidates.parent(candidate)];
         var row = candidates.row(candidate);
         outbox.add(
                 candidates.batch().fingerprint(candidate),
                 fingerprint(parent),
-                asleep(row),
+                sleepSet(row),
                 row.event(candidates.transition(candidate)).action(),
                 next.state());
         return parent;
     }
 
     @Override
-    void leaveOut(int candidate) {
+    protected void countPruned(int candidate) {
         long broken = 0;
         var constraints = monitor.constraints();
         for (int i = 0; i < constraints.size(); i++) {
@@ -71,7 +74,7 @@ final class SendingWorker extends Worker {
     /// Bypasses the monitor's record of reached goals, so that a retried task reports them
     /// again.
     @Override
-    long goals() {
+    protected long goals() {
         long met = 0;
         for (long open = openGoals; open != 0; open &= open - 1) {
             int goal = Long.numberOfTrailingZeros(open);

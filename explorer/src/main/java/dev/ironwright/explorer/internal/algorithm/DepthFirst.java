@@ -1,11 +1,16 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Census;
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Order;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.InitialStateFilter;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.WorkerPool;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.tables.CutException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
@@ -22,44 +27,39 @@ import java.util.List;
 final class DepthFirst implements SearchAlgorithm {
 
     /// The number of states expanded between checks of the limits.
-    private static final int ASKED_EACH = 256;
+    private static final int LIMIT_CHECK_INTERVAL = 256;
 
     private final Tables tables;
-    private final Monitor monitor;
-    private final Plan plan;
-    private final Control control;
-    private final Progress.Listener listener;
-    private final DepthFirstStack descent;
+    private final SearchContext context;
+    private final DepthFirstStack stack;
     private final Findings findings;
     private final Limits limits;
     private final Worker worker;
     private final List<int[]> initial = new ArrayList<>();
     private final long began = System.nanoTime();
     private long initialDistinct;
-    private long asked;
+    private long polls;
     private Progress.Phase phase = Progress.Phase.INITIAL_STATES;
-    private volatile boolean over;
+    private volatile boolean finished;
 
-    DepthFirst(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener) {
-        this.tables = tables;
-        this.monitor = monitor;
-        this.plan = plan;
-        this.control = control;
-        this.listener = listener;
-        descent = new DepthFirstStack(plan.maxDepth());
-        limits = new Limits(plan, control, this::distinct, descent::outside);
-        findings = new Findings(monitor.goalNames().size(), false, descent::keep);
-        worker = new Worker(tables, monitor, descent.seen(), findings, plan.deadlock());
+    DepthFirst(SearchContext context) {
+        tables = context.tables();
+        this.context = context;
+        stack = new DepthFirstStack(context.plan().maxDepth());
+        limits = new Limits(context, this::distinct, stack::offHeapBytes);
+        findings = new Findings(context.monitor().goalNames().size(), false, stack::keep);
+        worker =
+                new Worker(
+                        tables,
+                        context.monitor(),
+                        stack.seen(),
+                        findings,
+                        context.plan().deadlock());
     }
 
     @Override
     public Exploration run() {
-        try (var pool = new WorkerPool(tables, plan.withWorkers(1), descent::close)) {
+        try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), stack::close)) {
             begin(Progress.Phase.INITIAL_STATES);
             pool.call(this::enterInitialStates, this::tick);
             begin(Progress.Phase.SEARCH);
@@ -69,7 +69,7 @@ final class DepthFirst implements SearchAlgorithm {
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
-            limits.meet(Limit.MEMORY);
+            limits.reach(Limit.MEMORY);
         } catch (RuntimeException | StackOverflowError e) {
             var mistake = tables.stray(e);
             if (mistake.isEmpty()) {
@@ -77,39 +77,41 @@ final class DepthFirst implements SearchAlgorithm {
             }
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
         } finally {
-            over = true;
+            finished = true;
         }
         var found =
-                new Exploration.Found(findings, new Paths(tables, descent, initial), plan.order());
-        var totals = new WorkerTotals(tables, monitor, List.of(worker));
-        return new Exploration(tables, monitor, found, totals, extent());
+                new Exploration.Found(
+                        findings, new Paths(tables, stack, initial), context.plan().order());
+        var totals = new WorkerTotals(tables, context.monitor(), List.of(worker));
+        return new Exploration(tables, context.monitor(), found, totals, extent());
     }
 
     /// No level is known to be complete until the stack is empty.
     private Exploration.Extent extent() {
         var census = census();
-        boolean emptied = limits.met().filter(limit -> limit != Limit.DEPTH).isEmpty();
+        boolean emptied = limits.reached().filter(limit -> limit != Limit.DEPTH).isEmpty();
         return new Exploration.Extent(
-                census, limits.met(), emptied ? census.depth() : 0, List.of());
+                census, limits.reached(), emptied ? census.depth() : 0, List.of());
     }
 
     private void begin(Progress.Phase next) {
         phase = next;
-        listener.on(new Progress.Began(next));
+        context.listener().on(new Progress.Began(next));
     }
 
     private DepthFirstStack descend() {
-        descent.expand(worker, this::goOn);
+        stack.expand(worker, this::shouldContinue);
         tables.verify();
-        if (limits.met().isEmpty() && descent.cut()) {
-            limits.meet(Limit.DEPTH);
+        if (limits.reached().isEmpty() && stack.cut()) {
+            limits.reach(Limit.DEPTH);
         }
-        return descent;
+        return stack;
     }
 
     private DepthFirstStack enterInitialStates() {
         initial.addAll(tables.initial(this::withinLimits));
-        var initialStateFilter = new InitialStateFilter(tables, monitor, findings, worker.tally());
+        var initialStateFilter =
+                new InitialStateFilter(tables, context.monitor(), findings, worker.counts());
         for (int i = 0; i < initial.size(); i++) {
             // As in every search order, all initial states are checked, even after a violation.
             if (!withinLimits()) {
@@ -117,49 +119,52 @@ final class DepthFirst implements SearchAlgorithm {
             }
             var state = initial.get(i);
             long fingerprint = tables.fingerprint(state);
-            if (descent.seen().add(fingerprint) && initialStateFilter.admits(state, i)) {
+            if (stack.seen().add(fingerprint) && initialStateFilter.admits(state, i)) {
                 initialDistinct++;
-                long number = descent.add(fingerprint, 0, state, tables.slots());
-                descent.initial(i);
-                initialStateFilter.watch(state, number);
+                long number = stack.add(fingerprint, 0, state, tables.slots());
+                stack.initial(i);
+                initialStateFilter.check(state, number);
             }
         }
         initialStateFilter.require(initialDistinct);
-        return descent;
+        return stack;
     }
 
     /// Called before each state is expanded.
-    private boolean goOn() {
+    private boolean shouldContinue() {
         boolean enough =
-                plan.order() == Order.DEPTH_FIRST ? findings.any() : findings.failure().isPresent();
+                context.plan().order() == Order.DEPTH_FIRST
+                        ? findings.any()
+                        : findings.failure().isPresent();
         return !enough && withinLimits();
     }
 
     private boolean withinLimits() {
-        if (asked++ % ASKED_EACH == 0) {
-            control.proceed();
-            limits.look();
+        if (polls++ % LIMIT_CHECK_INTERVAL == 0) {
+            context.control().proceed();
+            limits.check();
         }
-        return !over && limits.met().isEmpty();
+        return !finished && limits.reached().isEmpty();
     }
 
     private void tick() {
         var runtime = Runtime.getRuntime();
-        listener.on(
-                new Progress.Snapshot(
-                        phase, census(), runtime.totalMemory() - runtime.freeMemory()));
+        context.listener()
+                .on(
+                        new Progress.Snapshot(
+                                phase, census(), runtime.totalMemory() - runtime.freeMemory()));
     }
 
     private long distinct() {
-        return initialDistinct + worker.distinct() - descent.foundAgain();
+        return initialDistinct + worker.distinct() - stack.foundAgain();
     }
 
     private Census census() {
         return new Census(
                 distinct(),
-                initial.size() + worker.generated() - descent.generatedAgain(),
-                descent.deepest(),
-                descent.waiting(),
+                initial.size() + worker.generated() - stack.generatedAgain(),
+                stack.deepest(),
+                stack.waiting(),
                 tables.cells(),
                 Duration.ofNanos(System.nanoTime() - began));
     }

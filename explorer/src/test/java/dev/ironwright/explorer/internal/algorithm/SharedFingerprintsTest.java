@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +10,13 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.search.DefaultMonitor;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.PredecessorLookup;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Network;
@@ -34,23 +41,25 @@ class SharedFingerprintsTest {
     @EnumSource
     void fewBitsMergeStates(Network network) {
         var tables = new Tables(RandomProtocols.instance(103, network));
-        long exact = distinct(tables, EXACT, StateReduction.of(tables, new Unwatched(), EXACT));
+        long exact = distinct(tables, EXACT, StateReduction.of(context(tables, EXACT)));
         long few = distinct(tables, PLAN, new Shared(tables, (1 << BITS) - 1));
         assertTrue(exact > 1 << BITS, () -> "exact=" + exact);
         assertTrue(few <= 1 << BITS, () -> "few=" + few);
         assertEquals(exact, distinct(tables, PLAN, new Shared(tables, -1)));
     }
 
+    private static SearchContext context(Tables tables, Plan plan) {
+        return new SearchContext(
+                tables, new Unwatched(), plan, new Control(), Progress.Listener.SILENT);
+    }
+
     private static long distinct(Tables tables, Plan plan, StateReduction reduction) {
-        var silent = Progress.Listener.SILENT;
-        try (var search =
-                new BreadthFirst(tables, new Unwatched(), plan, new Control(), silent, reduction)) {
+        try (var search = new BreadthFirst(context(tables, plan), reduction)) {
             return search.run().census().distinct();
         }
     }
 
-    /// Every state is known by these bits of its fingerprint alone. The lowest of a sum are those of the
-    /// sum of the lowest.
+    /// Identifies states by the low bits of their fingerprints, which masking preserves in sums.
     private record Shared(Tables tables, long bits) implements StateReduction {
 
         @Override
@@ -58,14 +67,14 @@ class SharedFingerprintsTest {
                 Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
             return new Worker(tables, monitor, visited, findings, deadlock) {
                 @Override
-                long successor(int parent, Bundle rows, int move, long fingerprint) {
+                protected long successor(int parent, Bundle rows, int move, long fingerprint) {
                     return super.successor(parent, rows, move, fingerprint) & bits;
                 }
             };
         }
 
         @Override
-        public long word(int[] state, Tables read) {
+        public long key(int[] state, Tables read) {
             return read.fingerprint(state) & bits;
         }
 

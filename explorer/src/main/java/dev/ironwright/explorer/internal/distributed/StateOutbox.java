@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import com.google.common.primitives.ImmutableLongArray;
 
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// which is chosen by fingerprint.
 ///
 /// Each state is prefixed with a slot that holds its [StateOrigin].
-final class StateOutbox {
+public final class StateOutbox {
 
     /// The number of states at which a block is sent.
     private static final int MANY = 1 << 14;
@@ -79,7 +79,7 @@ final class StateOutbox {
     ///
     /// @param from the fingerprint of its predecessor
     /// @param action the index of the action that produced it, or -1
-    void add(long fingerprint, long from, long asleep, int action, int[] state) {
+    public void add(long fingerprint, long from, long asleep, int action, int[] state) {
         put(fingerprint, from, asleep, action + 1, state);
     }
 
@@ -115,14 +115,14 @@ final class StateOutbox {
     }
 
     /// Flushes all partial blocks.
-    void close() {
+    public void close() {
         for (int partition = 0; partition < blocks.length; partition++) {
             send(partition);
         }
     }
 
     /// Removes and returns the completed blocks.
-    List<PartitionData> take() {
+    public List<PartitionData> take() {
         var all = List.copyOf(ready);
         ready.clear();
         return all;

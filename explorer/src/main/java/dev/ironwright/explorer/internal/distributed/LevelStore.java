@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import com.google.common.primitives.ImmutableLongArray;
 
@@ -26,7 +26,7 @@ import java.util.Optional;
 ///
 /// Expanded levels retain only fingerprints, so after a model change they are recomputed in a
 /// second folder. The manifest switches to that folder once the saved depth is reached.
-final class LevelStore implements AutoCloseable {
+public final class LevelStore implements AutoCloseable {
 
     private static final ImmutableLongArray NONE = ImmutableLongArray.of();
     private static final String FOLDER = "level folder";
@@ -45,7 +45,7 @@ final class LevelStore implements AutoCloseable {
     /// The checksum of the finished levels, excluding their states.
     private long checksum;
 
-    LevelStore(Plan plan, Tables tables, ValueCoding coding) {
+    public LevelStore(Plan plan, Tables tables, ValueCoding coding) {
         this.coding = coding;
         wanted = plan.storage().checkpoints();
         if (wanted.isEmpty()) {
@@ -64,7 +64,8 @@ final class LevelStore implements AutoCloseable {
         var manifest = CheckpointFolder.read(folder);
         if (!isOfCluster(manifest)) {
             throw new CheckpointException(
-                    ("the checkpoint in %s was not written by a cluster search. Resume" + " it without a cluster.")
+                    ("the checkpoint in %s was not written by a cluster search. Resume"
+                                    + " it without a cluster.")
                             .formatted(folder));
         }
         checkpoint = Optional.of(CheckpointFolder.reopen(folder));
@@ -77,7 +78,7 @@ final class LevelStore implements AutoCloseable {
     }
 
     /// True for a cluster search, which has no journal.
-    static boolean isOfCluster(Manifest manifest) {
+    public static boolean isOfCluster(Manifest manifest) {
         return manifest.position().journalBytes() == 0;
     }
 
@@ -122,26 +123,27 @@ final class LevelStore implements AutoCloseable {
         try {
             return new LevelFiles(Files.createTempDirectory(SpareFolder.find(), "ironwright-"));
         } catch (IOException e) {
-            throw new DiskException("cannot create a temporary folder for states in " + SpareFolder.find(), e);
+            throw new DiskException(
+                    "cannot create a temporary folder for states in " + SpareFolder.find(), e);
         }
     }
 
-    LevelFiles files() {
+    public LevelFiles files() {
         return files;
     }
 
     /// Returns the number of finished levels in the checkpoint, or 0 for a new search.
-    int saved() {
+    public int saved() {
         return saved;
     }
 
     /// Reads the summary of a finished level.
-    FinishedLevel read(int level) {
+    public FinishedLevel read(int level) {
         return coding.read(files.finished(level), FinishedLevel.class);
     }
 
     /// Marks a level as finished, so that a resumed search starts after it.
-    void finish(int level, FinishedLevel summary) {
+    public void finish(int level, FinishedLevel summary) {
         files.finish(level, coding.write(summary.withoutValues()));
         checkpoint.ifPresent(folder -> save(folder, level, summary));
         if (level > 1) {

@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.cluster.StableStates;
 import dev.ironwright.explorer.cluster.StateBlock;

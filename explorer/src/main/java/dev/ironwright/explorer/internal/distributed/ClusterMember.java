@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import com.google.common.collect.AbstractIterator;
 
@@ -15,6 +15,10 @@ import dev.ironwright.explorer.cluster.StableStates;
 import dev.ironwright.explorer.cluster.StateBlock;
 import dev.ironwright.explorer.cluster.ValueCoding;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.WorkerPool;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.HeapSet;
 import dev.ironwright.explorer.store.PackedLayout;
@@ -54,11 +58,11 @@ public final class ClusterMember {
     private final ValueCoding coding;
     private final LocalValues values;
     private final StableStates stable;
-    private final Set<Long> told = ConcurrentHashMap.newKeySet();
+    private final Set<Long> published = ConcurrentHashMap.newKeySet();
     private final String name = UUID.randomUUID().toString();
     private final Map<Integer, Visited> visited = new ConcurrentHashMap<>();
     private volatile PackedLayout layout = new PackedLayout(new int[0]);
-    private int levelsTold;
+    private int levelsLoaded;
 
     /// The visited fingerprints of one partition.
     ///
@@ -114,43 +118,43 @@ public final class ClusterMember {
         coding = new ValueCoding(tables.instance().model());
     }
 
-    ValueCoding coding() {
+    public ValueCoding coding() {
         return coding;
     }
 
     /// Registers a value found by another process.
     ///
     /// @throws MistakeException if its hash collides with that of a different value
-    void hear(long word, Object value) {
+    public void registerValue(long word, Object value) {
         values.tell(word, value);
     }
 
     /// Loads the values that other processes published up to the task's level.
     @SuppressWarnings("unchecked")
-    private synchronized void listen(LevelTask task) {
-        while (levelsTold < task.level()) {
-            var more = coding.read(task.files().values(levelsTold + 1), Map.class);
+    private synchronized void loadPublishedValues(LevelTask task) {
+        while (levelsLoaded < task.level()) {
+            var more = coding.read(task.files().values(levelsLoaded + 1), Map.class);
             ((Map<Long, Object>) more)
                     .forEach((word, value) -> {
                         values.tell(word, value);
-                        told.add(word);
+                        published.add(word);
                     });
-            levelsTold++;
+            levelsLoaded++;
         }
     }
 
     /// Creates an outbox for states of the next level.
-    StateOutbox outbox(LevelTask task, Map<Long, Object> untold) {
-        return new StateOutbox(tables, stable, task, block -> collect(block, untold));
+    public StateOutbox outbox(LevelTask task, Map<Long, Object> unpublished) {
+        return new StateOutbox(tables, stable, task, block -> collect(block, unpublished));
     }
 
     /// Collects the values in a block that have not been published yet.
-    private void collect(StateBlock block, Map<Long, Object> untold) {
+    private void collect(StateBlock block, Map<Long, Object> unpublished) {
         for (int place = 1; place < block.width(); place++) {
             for (var content : block.namesAt(place)) {
                 content.stream()
-                        .filter(word -> !told.contains(word))
-                        .forEach(word -> untold.computeIfAbsent(word, values::value));
+                        .filter(word -> !published.contains(word))
+                        .forEach(word -> unpublished.computeIfAbsent(word, values::value));
             }
         }
     }
@@ -163,7 +167,7 @@ public final class ClusterMember {
     private final class Expansion extends AbstractIterator<PartitionData> {
 
         private final int partition;
-        private final Map<Long, Object> untold = new HashMap<>();
+        private final Map<Long, Object> unpublished = new HashMap<>();
         private final StateOutbox outbox;
         private final Findings findings;
         private final SendingWorker worker;
@@ -171,12 +175,12 @@ public final class ClusterMember {
         private final WorkerPool pool;
         private final Deque<PartitionData> ready = new ArrayDeque<>();
         private final Deque<Chunk> chunks = new ArrayDeque<>();
-        private boolean over;
+        private boolean finished;
 
         Expansion(LevelTask task, int partition) {
             this.partition = partition;
-            listen(task);
-            outbox = outbox(task, untold);
+            loadPublishedValues(task);
+            outbox = outbox(task, unpublished);
             findings =
                     new Findings(
                             monitor.goalNames().size(), task.keepsGoing(), this::fingerprintOf);
@@ -197,7 +201,7 @@ public final class ClusterMember {
 
         @Override
         protected @Nullable PartitionData computeNext() {
-            while (ready.isEmpty() && !over) {
+            while (ready.isEmpty() && !finished) {
                 step();
                 ready.addAll(outbox.take());
             }
@@ -207,7 +211,7 @@ public final class ClusterMember {
         /// Expands the next chunk, or finishes the task.
         private void step() {
             try {
-                if (findings.failure().isEmpty() && more()) {
+                if (findings.failure().isEmpty() && loadChunks()) {
                     var next = chunks.remove();
                     pool.call(
                             () -> {
@@ -238,7 +242,7 @@ public final class ClusterMember {
         }
 
         private void end() {
-            over = true;
+            finished = true;
             pool.close();
             boolean hangs =
                     findings.failure().stream()
@@ -259,14 +263,14 @@ public final class ClusterMember {
                             tables.cells(),
                             hangs ? new Coverage(List.of(), List.of()) : totals.coverage(),
                             totals.stopped(),
-                            sightings(),
-                            untold);
+                            collectFindings(),
+                            unpublished);
             ready.addAll(outbox.take());
-            ready.add(new PartitionData(partition, false, written(all)));
+            ready.add(new PartitionData(partition, false, serialize(all)));
         }
 
         /// Serializes the result, or the model error that prevents its serialization.
-        private byte[] written(Expanded all) {
+        private byte[] serialize(Expanded all) {
             try {
                 return coding.write(all);
             } catch (MistakeException e) {
@@ -283,15 +287,15 @@ public final class ClusterMember {
             }
         }
 
-        private List<Finding> sightings() {
+        private List<Finding> collectFindings() {
             var all = new ArrayList<Finding>();
             for (var broken : findings.broken()) {
-                all.add(sighting(Finding.Kind.BROKEN, broken.claim(), broken.state()));
+                all.add(finding(Finding.Kind.BROKEN, broken.claim(), broken.state()));
             }
-            findings.stuck().ifPresent(it -> all.add(sighting(Finding.Kind.STUCK, 0, it)));
+            findings.deadlock().ifPresent(it -> all.add(finding(Finding.Kind.STUCK, 0, it)));
             for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
                 if (findings.met(goal)) {
-                    all.add(sighting(Finding.Kind.GOAL, goal, findings.goalState(goal)));
+                    all.add(finding(Finding.Kind.GOAL, goal, findings.goalState(goal)));
                 }
             }
             findings.failure()
@@ -305,11 +309,11 @@ public final class ClusterMember {
             return all;
         }
 
-        private static Finding sighting(Finding.Kind kind, int what, long state) {
+        private static Finding finding(Finding.Kind kind, int what, long state) {
             return new Finding(kind, what, state, Optional.empty());
         }
 
-        private boolean more() {
+        private boolean loadChunks() {
             try {
                 while (chunks.isEmpty()) {
                     if (states.available() == 0) {

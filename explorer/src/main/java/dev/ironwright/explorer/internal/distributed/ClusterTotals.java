@@ -1,9 +1,12 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.cluster.Expanded;
 import dev.ironwright.explorer.cluster.Merged;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.RowCounts;
+import dev.ironwright.explorer.search.SearchTotals;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.ArrayList;
@@ -13,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Aggregates the state counts and coverage reported by the processes of a distributed search.
-final class ClusterTotals implements SearchTotals {
+public final class ClusterTotals implements SearchTotals {
 
     private final Tables tables;
     private final List<Integer> constraints;
@@ -29,7 +32,7 @@ final class ClusterTotals implements SearchTotals {
     private long generated;
     private long bytes;
 
-    ClusterTotals(Tables tables, Monitor monitor) {
+    public ClusterTotals(Tables tables, Monitor monitor) {
         this.tables = tables;
         constraints = monitor.constraints();
         int actions = tables.instance().model().actions().size();
@@ -42,13 +45,13 @@ final class ClusterTotals implements SearchTotals {
     }
 
     /// Adds the counts for the initial states.
-    void begin(RowCounts tally) {
+    public void begin(RowCounts rowCounts) {
         for (int i = 0; i < leftOut.length; i++) {
-            leftOut[i] += tally.leftOut(constraints.get(i));
+            leftOut[i] += rowCounts.leftOut(constraints.get(i));
         }
     }
 
-    void add(Merged merged) {
+    public void add(Merged merged) {
         bytes += merged.bytes();
         for (int action = 0; action < fresh.length; action++) {
             fresh[action] += merged.byAction().get(action + 1);
@@ -76,16 +79,16 @@ final class ClusterTotals implements SearchTotals {
         }
     }
 
-    long generated() {
+    public long generated() {
         return generated;
     }
 
     /// Returns the number of action evaluations in all processes.
-    long cells() {
+    public long cells() {
         return tables.cells() + processes.values().stream().mapToLong(Expanded::cells).sum();
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 

@@ -1,9 +1,19 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.partialorder.Reduction;
+import dev.ironwright.explorer.search.ChoosingWorker;
+import dev.ironwright.explorer.search.ExactWorker;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.PredecessorLookup;
+import dev.ironwright.explorer.search.ReducedPaths;
+import dev.ironwright.explorer.search.ReducingWorker;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.Symmetry;
@@ -20,23 +30,24 @@ interface StateReduction {
 
     /// Returns the strategy for a plan. Symmetry reduction requires the model to declare a
     /// symmetry.
-    static StateReduction of(Tables tables, Monitor monitor, Plan plan) {
+    static StateReduction of(SearchContext context) {
+        var tables = context.tables();
+        var plan = context.plan();
         var tree =
                 plan.storage().identity() == Identity.EXACT
                         ? Optional.of(new StateTree(tables.width()))
                         : Optional.<StateTree>empty();
         boolean symmetric = !tables.instance().setup().symmetries().isEmpty();
         if (plan.symmetry() == Plan.Symmetry.ON && symmetric) {
-            return ForItsClass.of(tables, monitor, tree);
+            return BySymmetry.of(tables, context.monitor(), tree);
         }
-        return tree.<StateReduction>map(it -> new Exactly(it, tables))
-                .orElse(new ForItself(tables));
+        return tree.<StateReduction>map(it -> new Exact(it, tables)).orElse(new Unreduced(tables));
     }
 
     Worker worker(Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock);
 
     /// Returns the state's key in the visited set.
-    default long word(int[] state, Tables tables) {
+    default long key(int[] state, Tables tables) {
         return tables.fingerprint(state);
     }
 
@@ -62,13 +73,13 @@ interface StateReduction {
     Paths paths(PredecessorLookup predecessorLookup, List<int[]> initial);
 
     /// Returns how many of the finished levels cover all executions of their length.
-    default int wholeLevels(int levels) {
+    default int completeLevels(int levels) {
         return levels;
     }
 
     /// Called before each level. Returns true to abort, so that the search can restart with
     /// another reduction.
-    default boolean turnsBack(long distinct) {
+    default boolean shouldRestart(long distinct) {
         return false;
     }
 
@@ -78,7 +89,7 @@ interface StateReduction {
     }
 
     /// No reduction: every state is stored, and identified by its fingerprint.
-    record ForItself(Tables tables) implements StateReduction {
+    record Unreduced(Tables tables) implements StateReduction {
 
         @Override
         public Worker worker(
@@ -98,7 +109,7 @@ interface StateReduction {
     }
 
     /// No reduction: every state is stored, and identified by a collision-free key.
-    record Exactly(StateTree tree, Tables tables) implements StateReduction {
+    record Exact(StateTree tree, Tables tables) implements StateReduction {
 
         @Override
         public Worker worker(
@@ -107,7 +118,7 @@ interface StateReduction {
         }
 
         @Override
-        public long word(int[] state, Tables read) {
+        public long key(int[] state, Tables read) {
             return tree.word(state);
         }
 
@@ -130,7 +141,7 @@ interface StateReduction {
     /// Symmetry reduction: one canonical state represents all of its permutations.
     ///
     /// @param tree provides collision-free keys, if the search is exact
-    record ForItsClass(
+    record BySymmetry(
             Symmetry symmetry,
             Tables tables,
             Monitor monitor,
@@ -138,22 +149,22 @@ interface StateReduction {
             Optional<StateTree> tree)
             implements StateReduction {
 
-        static ForItsClass of(Tables tables, Monitor monitor, Optional<StateTree> tree) {
+        static BySymmetry of(Tables tables, Monitor monitor, Optional<StateTree> tree) {
             var symmetry = new Symmetry(tables);
             var steps = new Equivariance(tables, symmetry.exchanges());
             monitor.expect(symmetry);
-            return new ForItsClass(symmetry, tables, monitor, steps, tree);
+            return new BySymmetry(symmetry, tables, monitor, steps, tree);
         }
 
         @Override
         public Worker worker(
-                Monitor watch, VisitedSet visited, Findings findings, boolean deadlock) {
+                Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
             var classes = ReducingWorker.Classes.of(symmetry, tree);
-            return new ReducingWorker(classes, tables, watch, visited, findings, deadlock);
+            return new ReducingWorker(classes, tables, claims, visited, findings, deadlock);
         }
 
         @Override
-        public long word(int[] state, Tables read) {
+        public long key(int[] state, Tables read) {
             return tree.map(it -> it.word(state)).orElseGet(() -> read.fingerprint(state));
         }
 
@@ -191,8 +202,7 @@ interface StateReduction {
             var images =
                     left == 0
                             ? "including all of their permutations."
-                            : "but %,d permuted steps were not checked."
-                                    .formatted(left);
+                            : "but %,d permuted steps were not checked.".formatted(left);
             return new SymmetryUse(
                     true,
                     "%,d steps were checked for symmetry in the %s, %s"
@@ -202,13 +212,13 @@ interface StateReduction {
 
     /// Partial-order reduction: prunes redundant interleavings, and removes packets that can
     /// never be received.
-    record InSomeOrder(Reduction reduction, Tables tables) implements StateReduction {
+    record ByPartialOrder(Reduction reduction, Tables tables) implements StateReduction {
 
         @Override
         public Worker worker(
-                Monitor watch, VisitedSet visited, Findings findings, boolean deadlock) {
+                Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
             return new ChoosingWorker(
-                    reduction.chooser(), tables, watch, visited, findings, deadlock);
+                    reduction.chooser(), tables, claims, visited, findings, deadlock);
         }
 
         @Override
@@ -229,7 +239,7 @@ interface StateReduction {
         }
 
         @Override
-        public int wholeLevels(int levels) {
+        public int completeLevels(int levels) {
             return Math.min(1, levels);
         }
     }

@@ -1,7 +1,13 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.cluster.LevelTask;
 import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.PredecessorLookup;
+import dev.ironwright.explorer.search.StateSink;
+import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
@@ -14,35 +20,35 @@ import java.util.List;
 ///
 /// The level files contain only the fingerprints along a path. The transitions between them are
 /// recomputed locally, because each process numbers transitions differently.
-final class ClusterPaths implements PredecessorLookup {
+public final class ClusterPaths implements PredecessorLookup {
 
     private final Tables tables;
     private final List<int[]> initial;
-    private final List<List<Integer>> ways = new ArrayList<>();
+    private final List<List<Integer>> paths = new ArrayList<>();
 
     /// @param initial the initial states; the caller may fill this list later
-    ClusterPaths(Tables tables, List<int[]> initial) {
+    public ClusterPaths(Tables tables, List<int[]> initial) {
         this.tables = tables;
         this.initial = initial;
     }
 
     @Override
     public List<Integer> of(long state) {
-        return ways.get((int) state);
+        return paths.get((int) state);
     }
 
-    private long add(List<Integer> way) {
-        ways.add(way);
-        return ways.size() - 1L;
+    private long add(List<Integer> path) {
+        paths.add(path);
+        return paths.size() - 1L;
     }
 
     /// Assigns a state number to the initial state with the given index.
-    long begin(int place) {
-        return add(List.of(place));
+    public long begin(int index) {
+        return add(List.of(index));
     }
 
     /// Reconstructs the path to a state of the task's level, and returns its state number.
-    long to(long fingerprint, LevelTask task) {
+    public long to(long fingerprint, LevelTask task) {
         var fingerprints = new ArrayList<Long>();
         long at = fingerprint;
         for (int level = task.level(); level > 0; level--) {
@@ -53,13 +59,14 @@ final class ClusterPaths implements PredecessorLookup {
                             .before(level, task.partitionOf(at), at)
                             .orElseThrow(() ->
                                     new IllegalStateException(
-                                            "the level files contain no state with" + " fingerprint"
+                                            "the level files contain no state with"
+                                                    + " fingerprint"
                                                     + Long.toHexString(state)));
         }
-        int place = (int) at;
+        int index = (int) at;
         var ordinals = new ArrayList<Integer>();
-        ordinals.add(place);
-        var state = initial.get(place);
+        ordinals.add(index);
+        var state = initial.get(index);
         for (long next : fingerprints.subList(1, fingerprints.size())) {
             state = step(state, next, ordinals);
         }
@@ -86,23 +93,25 @@ final class ClusterPaths implements PredecessorLookup {
                         Mistake.Kind.UNSTABLE,
                         Mistake.Site.of(tables.instance().model().type()),
                         "a step taken by another cluster process cannot be reproduced",
-                        "The step may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on" + " its arguments.")
+                        "The step may depend on the system time, randomness, a static"
+                                + " variable or hash iteration order. Make it depend only on"
+                                + " its arguments.")
                 .asException();
     }
 
     /// Expands a state and checks all claims on its successors.
-    void expand(long number, Monitor monitor, Findings findings, boolean deadlock) {
+    public void expand(long number, Monitor monitor, Findings findings, boolean deadlock) {
         var path = new Paths(tables, this, initial).to(number);
         try (var seen = new FingerprintSet()) {
             var worker = new Worker(tables, monitor, seen, findings, deadlock);
-            worker.expandOthers();
+            worker.assumeUncheckedParents();
             var state = path.last();
-            worker.expand(state, tables.fingerprint(state), number, new Following());
+            worker.expand(state, tables.fingerprint(state), number, new SuccessorSink());
         }
     }
 
     /// Assigns state numbers to successors and records the paths to them.
-    private final class Following implements StateSink {
+    private final class SuccessorSink implements StateSink {
 
         private int last;
 
@@ -114,9 +123,9 @@ final class ClusterPaths implements PredecessorLookup {
 
         @Override
         public void reachedFrom(long from, int ordinal) {
-            var way = ways.get(last);
-            way.addAll(ways.get((int) from));
-            way.add(ordinal);
+            var path = paths.get(last);
+            path.addAll(paths.get((int) from));
+            path.add(ordinal);
         }
     }
 }

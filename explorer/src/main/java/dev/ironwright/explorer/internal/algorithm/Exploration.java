@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Coverage;
@@ -12,6 +12,13 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.analysis.ReachedValues;
+import dev.ironwright.explorer.search.ExecutionEnd;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.SearchTotals;
+import dev.ironwright.explorer.search.SimplestTrace;
+import dev.ironwright.explorer.search.TraceShrinker;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.explorer.tables.Values;
@@ -102,12 +109,14 @@ public final class Exploration {
         if (findings.failure().isPresent() && !(readable && !found().isEmpty())) {
             return failed(findings.failure().get());
         }
-        return found().isEmpty() ? rest() : found().getFirst();
+        return found().isEmpty() ? remainingVerdict() : found().getFirst();
     }
 
     /// Returns the verdict for the claims that were not violated.
-    private Verdict rest() {
-        return findings.failure().isPresent() ? failed(findings.failure().get()) : unbroken();
+    private Verdict remainingVerdict() {
+        return findings.failure().isPresent()
+                ? failed(findings.failure().get())
+                : verdictWithoutViolation();
     }
 
     /// Returns the violations and the deadlock, ordered by trace length. On a tie, the deadlock
@@ -115,7 +124,7 @@ public final class Exploration {
     private List<Verdict> found() {
         if (found.isEmpty()) {
             var all = new ArrayList<Verdict>();
-            findings.stuck().ifPresent(state -> all.add(deadlock(state)));
+            findings.deadlock().ifPresent(state -> all.add(deadlock(state)));
             if (all.isEmpty() || findings.keepsGoing()) {
                 findings.broken().forEach(each -> all.add(violated(each)));
             }
@@ -132,11 +141,12 @@ public final class Exploration {
     }
 
     private Verdict deadlock(long state) {
-        return new Verdict.Deadlock(paths.trace(best(paths.to(state), new ExecutionEnd.Stuck())));
+        return new Verdict.Deadlock(
+                paths.trace(best(paths.to(state), new ExecutionEnd.Deadlock())));
     }
 
     /// Returns the verdict for a search that found no violation.
-    private Verdict unbroken() {
+    private Verdict verdictWithoutViolation() {
         var unreached = unreached();
         if (extent.limit.isPresent()) {
             return new Verdict.HoldsWithin(extent.limit.get(), extent.depth, unreached);
@@ -151,12 +161,12 @@ public final class Exploration {
         var trace = paths.trace(pathTo(failure.state(), failure.ordinal()));
         return new Verdict.Failed(
                 failure.mistake(),
-                Optional.of(trace).filter(it -> shows(it.last(), failure.mistake().site())));
+                Optional.of(trace).filter(it -> occurredIn(it.last(), failure.mistake().site())));
     }
 
     /// Returns true if the error occurred in this state. A nondeterministic step is detected
     /// late, while an unrelated state is being expanded.
-    private static boolean shows(GlobalState last, Mistake.Site site) {
+    private static boolean occurredIn(GlobalState last, Mistake.Site site) {
         return site.state().stream()
                 .allMatch(text ->
                         last.hosts().stream()
@@ -171,8 +181,8 @@ public final class Exploration {
                 .anyMatch(f -> f.mistake().kind() == Mistake.Kind.STEP_HANGS);
     }
 
-    private Verdict violated(Findings.Broken broken) {
-        var ending = new ExecutionEnd.Breaks(broken.claim());
+    private Verdict violated(Findings.Violation broken) {
+        var ending = new ExecutionEnd.Violates(broken.claim());
         var found = pathTo(broken.state(), broken.ordinal());
         return paths.violated(monitor, broken.claim(), best(found, ending));
     }
@@ -215,8 +225,8 @@ public final class Exploration {
             return List.of();
         }
         var all = new ArrayList<>(found().subList(1, found().size()));
-        if (!(rest() instanceof Verdict.Holds)) {
-            all.add(rest());
+        if (!(remainingVerdict() instanceof Verdict.Holds)) {
+            all.add(remainingVerdict());
         }
         return all;
     }
@@ -292,15 +302,15 @@ public final class Exploration {
                 var name = monitor.goalNames().get(goal);
                 long state = findings.goalState(goal);
                 int place = goal;
-                met.computeIfAbsent(name, _ -> paths.trace(wayTo(place, state)));
+                met.computeIfAbsent(name, _ -> paths.trace(pathToGoal(place, state)));
             }
         }
         return met;
     }
 
-    private Paths.Path wayTo(int goal, long state) {
+    private Paths.Path pathToGoal(int goal, long state) {
         var path = paths.to(state);
-        return monitor.showsGoals() ? best(path, new ExecutionEnd.Meets(goal)) : path;
+        return monitor.showsGoals() ? best(path, new ExecutionEnd.ReachesGoal(goal)) : path;
     }
 
     /// Returns the action and claim coverage, which is empty if a step hangs.

@@ -1,11 +1,9 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Footprint;
 import dev.ironwright.explorer.Order;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
@@ -16,6 +14,17 @@ import dev.ironwright.explorer.cluster.FinishedLevel;
 import dev.ironwright.explorer.cluster.LevelTask;
 import dev.ironwright.explorer.cluster.Merged;
 import dev.ironwright.explorer.cluster.PartitionData;
+import dev.ironwright.explorer.internal.distributed.ClusterMember;
+import dev.ironwright.explorer.internal.distributed.ClusterPaths;
+import dev.ironwright.explorer.internal.distributed.ClusterTotals;
+import dev.ironwright.explorer.internal.distributed.LevelStore;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.InitialStateFilter;
+import dev.ironwright.explorer.search.MemoryLimit;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.RowCounts;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.DiskException;
 import dev.ironwright.explorer.tables.CutException;
 import dev.ironwright.explorer.tables.Tables;
@@ -46,17 +55,14 @@ final class ClusterSearch implements SearchAlgorithm {
     private static final long TICK_MILLIS = 100;
 
     private final Tables tables;
-    private final Monitor monitor;
-    private final Plan plan;
-    private final Control control;
-    private final Progress.Listener listener;
+    private final SearchContext context;
     private final Cluster cluster;
     private final LevelStore store;
     private final ClusterMember member;
     private final Limits limits;
     private final Findings findings;
     private final ClusterTotals totals;
-    private final ClusterPaths ways;
+    private final ClusterPaths paths;
     private final List<int[]> initial = new ArrayList<>();
     private final List<Long> found = new ArrayList<>();
     private final long began = System.nanoTime();
@@ -66,47 +72,38 @@ final class ClusterSearch implements SearchAlgorithm {
     private int partitions;
     private long nanosBefore;
 
-    ClusterSearch(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener,
-            Cluster cluster) {
-        this.tables = tables;
-        this.monitor = monitor;
-        this.plan = plan;
-        this.control = control;
-        this.listener = listener;
+    ClusterSearch(SearchContext context, Cluster cluster) {
+        tables = context.tables();
+        this.context = context;
         this.cluster = cluster;
-        member = new ClusterMember(tables, monitor);
-        store = new LevelStore(plan, tables, member.coding());
+        member = new ClusterMember(tables, context.monitor());
+        store = new LevelStore(context.plan(), tables, member.coding());
         partitions = cluster.partitions();
-        limits = new Limits(plan, control, () -> distinct, () -> 0);
-        findings = new Findings(monitor.goalNames().size(), plan.keepsGoing());
-        totals = new ClusterTotals(tables, monitor);
-        ways = new ClusterPaths(tables, initial);
+        limits = new Limits(context, () -> distinct, () -> 0);
+        findings = context.newFindings();
+        totals = new ClusterTotals(tables, context.monitor());
+        paths = new ClusterPaths(tables, initial);
     }
 
     @Override
     public Exploration run() {
-        try (var pool = new WorkerPool(tables, plan.withWorkers(1), () -> {})) {
-            listener.on(new Progress.Began(Progress.Phase.INITIAL_STATES));
+        try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), () -> {})) {
+            context.listener().on(new Progress.Began(Progress.Phase.INITIAL_STATES));
             pool.call(this::enter, this::tick);
-            listener.on(new Progress.Began(Progress.Phase.SEARCH));
+            context.listener().on(new Progress.Began(Progress.Phase.SEARCH));
             while (queued > 0) {
                 // A paused search waits between levels.
-                boolean _ = control.proceed();
+                boolean _ = context.control().proceed();
                 tick();
-                if (limits.stopBefore(depth) || findings.enough() || !expand(pool)) {
+                if (limits.stopBefore(depth) || findings.shouldStop() || !expand(pool)) {
                     break;
                 }
-                limits.forget();
+                limits.clear();
             }
         } catch (CutException _) {
             // The limit is already recorded and appears in the verdict.
         } catch (DiskException _) {
-            limits.meet(Limit.DISK);
+            limits.reach(Limit.DISK);
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (CheckpointException e) {
@@ -118,60 +115,60 @@ final class ClusterSearch implements SearchAlgorithm {
             }
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
         }
-        var extent = new Exploration.Extent(census(), limits.met(), depth, List.copyOf(found));
+        var extent = new Exploration.Extent(census(), limits.reached(), depth, List.copyOf(found));
         var ending =
                 new Exploration.Found(
-                        findings, new Paths(tables, ways, initial), Order.BREADTH_FIRST);
-        return new Exploration(tables, monitor, ending, totals, extent);
+                        findings, new Paths(tables, paths, initial), Order.BREADTH_FIRST);
+        return new Exploration(tables, context.monitor(), ending, totals, extent);
     }
 
     private LevelTask task(int level) {
         long open = 0;
-        for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
+        for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
             open |= findings.met(goal) ? 0 : 1L << goal;
         }
         return new LevelTask(
                 store.files().folder().toString(),
                 level,
                 partitions,
-                plan.deadlock(),
-                plan.keepsGoing(),
+                context.plan().deadlock(),
+                context.plan().keepsGoing(),
                 open,
-                plan.stepTime().toNanos());
+                context.plan().stepTime().toNanos());
     }
 
     /// Adds the initial states and any checkpointed levels.
     private int enter() {
-        initial.addAll(tables.initial(() -> limits.met().isEmpty()));
+        initial.addAll(tables.initial(() -> limits.reached().isEmpty()));
         if (store.saved() > 0) {
             partitions = store.read(1).partitions();
         }
         var before = task(0);
-        var untold = new HashMap<Long, Object>();
-        var outbox = member.outbox(before, untold);
-        var tally = new RowCounts(tables);
-        var filter = new InitialStateFilter(tables, monitor, findings, tally);
+        var unpublished = new HashMap<Long, Object>();
+        var outbox = member.outbox(before, unpublished);
+        var rowCounts = new RowCounts(tables);
+        var filter = new InitialStateFilter(tables, context.monitor(), findings, rowCounts);
         var words = new HashSet<Long>();
         for (int i = 0; i < initial.size(); i++) {
             var state = initial.get(i);
             long fingerprint = tables.fingerprint(state);
             if (words.add(fingerprint) && filter.admits(state, i)) {
-                filter.watch(state, ways.begin(i));
+                filter.check(state, paths.begin(i));
                 outbox.add(fingerprint, i, 0, -1, state);
             }
         }
-        totals.begin(tally);
+        totals.begin(rowCounts);
         outbox.close();
         if (store.saved() == 0) {
             var merged = merged(outbox.take(), before);
-            store.files().writeValues(1, member.coding().write(untold));
+            store.files().writeValues(1, member.coding().write(unpublished));
             var first = new FinishedLevel(partitions, nanos(), merged);
             store.finish(1, first);
-            take(first, before);
+            addLevel(first, before);
         } else {
             for (int level = 1; level <= store.saved(); level++) {
                 var finished = store.read(level);
-                take(finished, task(level - 1));
+                addLevel(finished, task(level - 1));
                 nanosBefore = finished.nanos();
             }
         }
@@ -193,11 +190,11 @@ final class ClusterSearch implements SearchAlgorithm {
     /// Adds the counts and findings of a finished level.
     ///
     /// @param task the task that produced the level
-    private void take(FinishedLevel level, LevelTask task) {
+    private void addLevel(FinishedLevel level, LevelTask task) {
         queued = level.found();
         distinct += queued;
         level.merged().forEach(totals::add);
-        lookAgain(level.expanded().stream().flatMap(e -> e.sightings().stream()).toList(), task);
+        confirm(level.expanded().stream().flatMap(e -> e.sightings().stream()).toList(), task);
         if (queued > 0) {
             depth++;
             found.add(distinct);
@@ -212,15 +209,15 @@ final class ClusterSearch implements SearchAlgorithm {
             return false;
         }
         var next = new FinishedLevel(partitions, nanos(), merged.get());
-        var untold = new HashMap<Long, Object>();
+        var unpublished = new HashMap<Long, Object>();
         for (var each : next.expanded()) {
-            each.values().forEach(member::hear);
-            untold.putAll(each.values());
+            each.values().forEach(member::registerValue);
+            unpublished.putAll(each.values());
         }
-        store.files().writeValues(depth + 1, member.coding().write(untold));
+        store.files().writeValues(depth + 1, member.coding().write(unpublished));
         pool.call(
                 () -> {
-                    take(next, task);
+                    addLevel(next, task);
                     return 0;
                 },
                 this::tick);
@@ -238,7 +235,7 @@ final class ClusterSearch implements SearchAlgorithm {
                 return Optional.of(running.get(TICK_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
                 tick();
-                if (limits.met().isPresent()) {
+                if (limits.reached().isPresent()) {
                     running.cancel(true);
                     return Optional.empty();
                 }
@@ -254,7 +251,7 @@ final class ClusterSearch implements SearchAlgorithm {
     }
 
     /// Confirms each distinct finding by expanding one state in which it was reported.
-    private void lookAgain(List<Finding> sightings, LevelTask task) {
+    private void confirm(List<Finding> sightings, LevelTask task) {
         var first = new HashMap<List<Object>, Finding>();
         var inOrder =
                 sightings.stream()
@@ -266,35 +263,35 @@ final class ClusterSearch implements SearchAlgorithm {
         for (var each : inOrder) {
             boolean alone =
                     each.kind() == Finding.Kind.MISTAKE
-                            || each.kind() == Finding.Kind.BROKEN && !plan.keepsGoing();
+                            || each.kind() == Finding.Kind.BROKEN && !context.plan().keepsGoing();
             first.putIfAbsent(List.of(each.kind(), alone ? 0 : each.what()), each);
         }
-        first.values().forEach(each -> lookAgain(each, task));
+        first.values().forEach(each -> confirm(each, task));
     }
 
-    private void lookAgain(Finding seen, LevelTask task) {
+    private void confirm(Finding seen, LevelTask task) {
         var mistake = seen.mistake();
         if (mistake.isPresent()
                 && (seen.state() == -1 || mistake.get().kind() == Mistake.Kind.STEP_HANGS)) {
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
             return;
         }
-        long number = ways.to(seen.state(), task);
-        ways.expand(number, monitor, findings, plan.deadlock());
-        if (!shows(seen)) {
+        long number = paths.to(seen.state(), task);
+        paths.expand(number, context.monitor(), findings, context.plan().deadlock());
+        if (!isConfirmed(seen)) {
             findings.failed(new Findings.Failure(mistake.orElseGet(this::unstable), number, -1));
         }
     }
 
-    private boolean shows(Finding seen) {
+    private boolean isConfirmed(Finding seen) {
         return switch (seen.kind()) {
             case BROKEN ->
                     findings.broken().stream()
                             .anyMatch(it ->
-                                    plan.keepsGoing()
+                                    context.plan().keepsGoing()
                                             ? it.claim() == seen.what()
                                             : it.claim() <= seen.what());
-            case STUCK -> findings.stuck().isPresent();
+            case STUCK -> findings.deadlock().isPresent();
             case GOAL -> findings.met(seen.what());
             case MISTAKE -> findings.failure().isPresent();
         };
@@ -305,14 +302,18 @@ final class ClusterSearch implements SearchAlgorithm {
                 Mistake.Kind.UNSTABLE,
                 Mistake.Site.of(tables.instance().model().type()),
                 "a step or claim returns different results in different cluster processes",
-                "The code may depend on the system time, randomness, a static" + " variable or hash iteration order. Make it depend only on its" + " arguments.");
+                "The code may depend on the system time, randomness, a static"
+                        + " variable or hash iteration order. Make it depend only on its"
+                        + " arguments.");
     }
 
     private void tick() {
-        limits.look();
+        limits.check();
         var census = census();
-        listener.on(
-                new Progress.Snapshot(Progress.Phase.SEARCH, census, census.footprint().memory()));
+        context.listener()
+                .on(
+                        new Progress.Snapshot(
+                                Progress.Phase.SEARCH, census, census.footprint().memory()));
     }
 
     private long nanos() {

@@ -1,16 +1,23 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Footprint;
 import dev.ironwright.explorer.Order;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Frontier;
+import dev.ironwright.explorer.search.InitialStateFilter;
+import dev.ironwright.explorer.search.MemoryLimit;
+import dev.ironwright.explorer.search.Paths;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.Worker;
+import dev.ironwright.explorer.search.WorkerPool;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.DiskException;
@@ -35,11 +42,8 @@ import java.util.stream.IntStream;
 final class BreadthFirst implements SearchAlgorithm {
 
     private final Tables tables;
-    private final Monitor monitor;
-    private final Plan plan;
-    private final Control control;
-    private final Progress.Listener listener;
-    private final FingerprintSet seen;
+    private final SearchContext context;
+    private final FingerprintSet visited;
     private final Optional<CheckpointSaver> saver;
     private final ChunkLog log;
     private final Limits limits;
@@ -58,56 +62,45 @@ final class BreadthFirst implements SearchAlgorithm {
     /// The cumulative number of states at each level.
     private final List<Long> totals = new ArrayList<>();
 
-    private volatile boolean over;
+    private volatile boolean finished;
 
     /// @throws CheckpointException if the checkpoint cannot be created or resumed
-    BreadthFirst(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener) {
-        this(tables, monitor, plan, control, listener, StateReduction.of(tables, monitor, plan));
+    BreadthFirst(SearchContext context) {
+        this(context, StateReduction.of(context));
     }
 
-    BreadthFirst(
-            Tables tables,
-            Monitor monitor,
-            Plan plan,
-            Control control,
-            Progress.Listener listener,
-            StateReduction reduction) {
-        this.tables = tables;
-        this.monitor = monitor;
-        this.plan = plan;
-        this.control = control;
-        this.listener = listener;
-        seen = new FingerprintSet();
+    BreadthFirst(SearchContext context, StateReduction reduction) {
+        tables = context.tables();
+        this.context = context;
+        visited = new FingerprintSet();
         saver =
-                plan.storage()
+                context.plan()
+                        .storage()
                         .checkpoints()
-                        .map(wanted -> new CheckpointSaver(wanted, tables, plan));
+                        .map(wanted -> new CheckpointSaver(wanted, tables, context.plan()));
         log =
                 saver.map(CheckpointSaver::log)
-                        .orElseGet(() -> ChunkLog.temporary(plan.storage().room()));
+                        .orElseGet(() -> ChunkLog.temporary(context.plan().storage().room()));
         level = new Frontier(log, 0, 0);
         limits =
                 new Limits(
-                        plan,
-                        control,
-                        this::distinct,
-                        () -> seen.bytes() + log.fileInMemoryBytes());
+                        context, this::distinct, () -> visited.bytes() + log.fileInMemoryBytes());
         this.reduction = reduction;
-        findings = new Findings(monitor.goalNames().size(), plan.keepsGoing());
+        findings = context.newFindings();
         workers =
-                IntStream.range(0, plan.workers())
-                        .mapToObj(_ -> reduction.worker(monitor, seen, findings, plan.deadlock()))
+                IntStream.range(0, context.plan().workers())
+                        .mapToObj(_ ->
+                                reduction.worker(
+                                        context.monitor(),
+                                        visited,
+                                        findings,
+                                        context.plan().deadlock()))
                         .toList();
     }
 
     @Override
     public Exploration run() {
-        try (var pool = new WorkerPool(tables, plan, seen::close)) {
+        try (var pool = new WorkerPool(tables, context.plan(), visited::close)) {
             begin(Progress.Phase.INITIAL_STATES);
             enter(pool);
             begin(Progress.Phase.SEARCH);
@@ -119,9 +112,9 @@ final class BreadthFirst implements SearchAlgorithm {
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
-            limits.meet(Limit.MEMORY);
+            limits.reach(Limit.MEMORY);
         } catch (DiskException _) {
-            limits.meet(Limit.DISK);
+            limits.reach(Limit.DISK);
         } catch (CheckpointException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
@@ -131,7 +124,7 @@ final class BreadthFirst implements SearchAlgorithm {
             }
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
         } finally {
-            over = true;
+            finished = true;
         }
         return exploration();
     }
@@ -142,12 +135,15 @@ final class BreadthFirst implements SearchAlgorithm {
                         findings, reduction.paths(Paths.logged(log), initial), Order.BREADTH_FIRST);
         var extent =
                 new Exploration.Extent(
-                        census(), limits.met(), reduction.wholeLevels(depth), List.copyOf(totals));
-        return new Exploration(tables, monitor, found, totals(), extent);
+                        census(),
+                        limits.reached(),
+                        reduction.completeLevels(depth),
+                        List.copyOf(totals));
+        return new Exploration(tables, context.monitor(), found, totals(), extent);
     }
 
     private WorkerTotals totals() {
-        return new WorkerTotals(tables, monitor, workers);
+        return new WorkerTotals(tables, context.monitor(), workers);
     }
 
     @Override
@@ -163,7 +159,7 @@ final class BreadthFirst implements SearchAlgorithm {
 
     private void begin(Progress.Phase next) {
         phase = next;
-        listener.on(new Progress.Began(next));
+        context.listener().on(new Progress.Began(next));
     }
 
     private void levels(WorkerPool pool) {
@@ -172,18 +168,18 @@ final class BreadthFirst implements SearchAlgorithm {
                 totals.add(distinct());
             }
             snapshot();
-            if (!level.begun() && (limits.stopBefore(depth) || findings.enough())) {
+            if (!level.begun() && (limits.stopBefore(depth) || findings.shouldStop())) {
                 return;
             }
-            if (reduction.turnsBack(distinct())) {
+            if (reduction.shouldRestart(distinct())) {
                 return;
             }
             if (!finish(pool)) {
                 return;
             }
-            limits.forget();
+            limits.clear();
             next();
-            if (pausing()) {
+            if (checkpointDue()) {
                 save();
             }
         }
@@ -195,7 +191,7 @@ final class BreadthFirst implements SearchAlgorithm {
             layout = expand(pool);
             pool.run(this::verify, this::tick);
             if (!level.exhausted()) {
-                if (limits.met().isPresent() || findings.failure().isPresent()) {
+                if (limits.reached().isPresent() || findings.failure().isPresent()) {
                     return false;
                 }
                 save();
@@ -209,7 +205,7 @@ final class BreadthFirst implements SearchAlgorithm {
         depth += queued() > 0 ? 1 : 0;
     }
 
-    private boolean pausing() {
+    private boolean checkpointDue() {
         return saver.isPresent() && saver.get().due();
     }
 
@@ -236,7 +232,7 @@ final class BreadthFirst implements SearchAlgorithm {
                                         worker.expand(
                                                 from::take,
                                                 new Frontier.Writer(log, narrow),
-                                                this::goOn)))
+                                                this::shouldContinue)))
                         .toList();
         var widest = layout;
         for (var task : tasks) {
@@ -260,7 +256,7 @@ final class BreadthFirst implements SearchAlgorithm {
         Consumer<Chunk> reader = from.needsRecheck() ? _ -> {} : this::enterAll;
         initial.addAll(pool.call(() -> from.restore(log, reader), this::tick));
         if (from.needsRecheck()) {
-            new CheckpointRecheck(tables, monitor, plan, reduction, seen, log)
+            new CheckpointRecheck(context, reduction, visited, log)
                     .run(saved, initial, pool, this::withinLimits, this::tick);
         }
         var counts = saved.counts();
@@ -268,7 +264,7 @@ final class BreadthFirst implements SearchAlgorithm {
         nanosBefore = counts.nanos();
         findings.restore(counts.found());
         workers.getFirst().restore(counts);
-        workers.forEach(Worker::expandOthers);
+        workers.forEach(Worker::assumeUncheckedParents);
         level = new Frontier(log, saved.position().level());
         depth = saved.position().depth();
     }
@@ -277,34 +273,35 @@ final class BreadthFirst implements SearchAlgorithm {
         var state = new int[tables.width()];
         for (int i = 0; i < chunk.size(); i++) {
             chunk.get(i, state, tables.slots());
-            var _ = seen.add(reduction.word(state, tables));
+            var _ = visited.add(reduction.key(state, tables));
         }
         layout = layout.or(chunk.layout());
     }
 
     /// The state limit does not apply to initial states, because the subset counted before
     /// reaching it would be arbitrary. [#tick] checks the limits concurrently.
-    private boolean uncut() {
-        return limits.met().filter(limit -> limit != Limit.STATES).isEmpty();
+    private boolean mayAddInitialStates() {
+        return limits.reached().filter(limit -> limit != Limit.STATES).isEmpty();
     }
 
     private PackedLayout enterInitialStates() {
-        initial.addAll(tables.initial(this::uncut));
+        initial.addAll(tables.initial(this::mayAddInitialStates));
         reduction.begin(initial);
         var initialStateFilter =
-                new InitialStateFilter(tables, monitor, findings, workers.getFirst().tally());
+                new InitialStateFilter(
+                        tables, context.monitor(), findings, workers.getFirst().counts());
         var writer = new Frontier.Writer(log, layout);
         for (int i = 0; i < initial.size(); i++) {
-            if (!uncut()) {
+            if (!mayAddInitialStates()) {
                 throw new CutException();
             }
             var state = reduction.representative(initial.get(i));
-            long fingerprint = reduction.word(state, tables);
-            if (seen.add(fingerprint) && initialStateFilter.admits(state, i)) {
+            long fingerprint = reduction.key(state, tables);
+            if (visited.add(fingerprint) && initialStateFilter.admits(state, i)) {
                 initialDistinct++;
                 long number = writer.add(fingerprint, 0, state, tables.slots());
                 writer.initial(i);
-                initialStateFilter.watch(state, number);
+                initialStateFilter.check(state, number);
             }
         }
         initialStateFilter.require(initialDistinct);
@@ -312,25 +309,25 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     /// Called by every worker after each chunk.
-    private boolean goOn() {
-        return withinLimits() && !pausing() && findings.failure().isEmpty();
+    private boolean shouldContinue() {
+        return withinLimits() && !checkpointDue() && findings.failure().isEmpty();
     }
 
     private boolean withinLimits() {
-        control.proceed();
-        limits.look();
-        return !over && limits.met().isEmpty();
+        context.control().proceed();
+        limits.check();
+        return !finished && limits.reached().isEmpty();
     }
 
     /// Called about ten times per second while the workers run.
     private void tick() {
-        limits.look();
+        limits.check();
         snapshot();
     }
 
     private void snapshot() {
         var census = census();
-        listener.on(new Progress.Snapshot(phase, census, census.footprint().memory()));
+        context.listener().on(new Progress.Snapshot(phase, census, census.footprint().memory()));
     }
 
     private long distinct() {
@@ -350,7 +347,7 @@ final class BreadthFirst implements SearchAlgorithm {
                 Math.max(0, queued()),
                 tables.cells(),
                 Duration.ofNanos(nanos()),
-                plan.storage().identity(),
+                context.plan().storage().identity(),
                 footprint());
     }
 
@@ -368,7 +365,7 @@ final class BreadthFirst implements SearchAlgorithm {
 
     private Footprint footprint() {
         return new Footprint(
-                seen.bytes(),
+                visited.bytes(),
                 reduction.bytes(),
                 log.memoryBytes(),
                 MemoryLimit.heap(),
