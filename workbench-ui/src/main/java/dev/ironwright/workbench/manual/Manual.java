@@ -25,6 +25,7 @@ public final class Manual {
     public static final List<String> PAGES =
             List.of(
                     "getting-started",
+                    "tla",
                     "language",
                     "checking",
                     "analysis",
@@ -32,11 +33,14 @@ public final class Manual {
                     "running",
                     "cluster-configuration",
                     "key-value",
+                    "failures",
                     "recovery",
                     "conform",
                     "spark",
                     "build",
                     "reference",
+                    "limits",
+                    "glossary",
                     "benchmarks",
                     "architecture",
                     "contributing");
@@ -46,6 +50,7 @@ public final class Manual {
                     "first-counterexample.png",
                     "first-fix.png",
                     "window.png",
+                    "picture-of-lock.svg",
                     "benchmarks-growth.svg");
 
     private static final List<Extension> EXTENSIONS =
