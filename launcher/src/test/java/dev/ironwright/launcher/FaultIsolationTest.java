@@ -244,9 +244,7 @@ class FaultIsolationTest {
             expired += simulation.expiredClients();
         }
         assertTrue(pauses > 0 && expired > 0, pauses + " " + expired);
-        if (declaration.startsWith("clients")) {
-            assertConformChecksDeliveries(code, model);
-        }
+        assertConformChecksDeliveries(code, model);
     }
 
     private void assertConformChecksDeliveries(HostCode code, String model) throws IOException {

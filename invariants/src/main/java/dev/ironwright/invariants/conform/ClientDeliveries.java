@@ -33,10 +33,6 @@ final class ClientDeliveries {
         this.capacity = capacity;
     }
 
-    void receive(Packet<?> packet) throws DifferenceException {
-        receive(packet, 0);
-    }
-
     /// @param delivery the number that the client's runtime gave to the packet, or 0
     void receive(Packet<?> packet, long delivery) throws DifferenceException {
         boolean numbered =

@@ -343,7 +343,8 @@ public final class Follower {
         var received = Optional.<Packet<?>>ofNullable(course.received);
         course.received = null;
         if (received.isPresent() && !hasLog(received.get().source())) {
-            clients.receive(received.get());
+            clients.receive(
+                    received.get(), line.has("delivery") ? line.get("delivery").getAsLong() : 0);
         }
         received.ifPresent(packet -> arrive(course, packet));
         if (line.has("kept")) {
