@@ -51,7 +51,7 @@ put() {
 }
 
 machine() {
-  echo "on $(date +%F), $(nproc) cores, load $(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo '?') at its end,"
+  echo "on $(date +%F), $(nproc) cores, load $(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo '?') afterwards,"
   echo "$("$JAVA_HOME/bin/java" -version 2>&1 | sed -n 3p | sed 's/^ *//'), commit $(git -C "$root" rev-parse --short HEAD 2>/dev/null || echo none)."
 }
 
@@ -82,7 +82,7 @@ fi
 
 if [ -n "$tuples" ]; then
   {
-    echo '| model | distinct | tuples asked | asking all | factor | seconds | asking all | factor |'
+    echo '| model | distinct | tuples evaluated | without cache | factor | seconds | without cache | factor |'
     echo '|---|---|---|---|---|---|---|---|'
     for model in 'two-phase-commit resourceManagers=7' paxos 'lock-ring hosts=3 epochs=5'; do
       # shellcheck disable=SC2086
@@ -90,7 +90,7 @@ if [ -n "$tuples" ]; then
         dev.ironwright.invariants.claims.Incremental $model
     done
     echo
-    echo "Claims about states, one worker. Made by \`./ironwright bench --tuples\`"
+    echo "Claims about states, one worker. Measured with \`./ironwright bench --tuples\`"
     machine
   } >"$work/report"
   cat "$work/report"
@@ -108,7 +108,7 @@ if [ -n "$large" ]; then
         dev.ironwright.benchmarks.Larger "$large" 2 "$model"
     done
     echo
-    echo "Two workers, at most $large s each. Made by \`./ironwright bench --large $large\`"
+    echo "Two workers, at most $large s each. Measured with \`./ironwright bench --large $large\`"
     machine
   } >"$work/report"
   cat "$work/report"
@@ -125,7 +125,7 @@ if [ -n "$stores" ]; then
       -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
       dev.ironwright.benchmarks.servers.StoreComparison "$here/target/servers"
     echo
-    echo "$(redis-server --version | cut -d' ' -f1-3), $(etcd --version | sed -n 1p). Made by \`./ironwright bench --stores\`"
+    echo "$(redis-server --version | cut -d' ' -f1-3), $(etcd --version | sed -n 1p). Measured with \`./ironwright bench --stores\`"
     machine
   } >"$work/report"
   cat "$work/report"
@@ -139,7 +139,7 @@ if [ -n "$servers" ]; then
       -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
       dev.ironwright.benchmarks.servers.ServerSpeed "$here/target/servers" "$work/json"
     echo
-    echo "Three processes on loopback. Made by \`./ironwright bench --servers\`"
+    echo "Three processes on loopback. Measured with \`./ironwright bench --servers\`"
     machine
   } >"$work/report"
   cat "$work/report" "$work/json"
@@ -152,7 +152,7 @@ if [ -n "$growth" ]; then
   {
     "$here/growth.sh" "$growth" "$root/docs/benchmarks-growth.svg"
     echo
-    echo "Two workers, \`--property Consistent\`; time without the start of the JVM. Made by \`./ironwright bench --growth $growth\`"
+    echo "Two workers, \`--property Consistent\`; one run each, excluding JVM start-up. Measured with \`./ironwright bench --growth $growth\`"
     machine
   } >"$work/report"
   cat "$work/report"
@@ -248,7 +248,7 @@ fi
 
 table=$work/table
 {
-  echo '| workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | SPIN exact | SPIN / 1 worker | SPIN / 2 workers | processor time, 1 worker | SPIN | TLC, 2 workers | TLC / 2 workers | of random reads | peak, 1 worker | peak, SPIN |'
+  echo '| workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | SPIN exact | SPIN / 1 worker | SPIN / 2 workers | CPU, 1 worker | CPU, SPIN | TLC, 2 workers | TLC / 2 workers | of random reads | peak, 1 worker | peak, SPIN |'
   echo '|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|'
 } >"$table"
 
@@ -301,11 +301,10 @@ done <<<"$workloads"
 {
   cat "$table"
   echo
-  echo "Whole processes, start of the JVM included; medians of $repeat, taken in turn (TLC once). Of random reads: states generated a second by one worker,"
-  echo "without the start, beside what one thread reads at random of a table as large as the set of fingerprints (RandomReads.java)."
+  echo "Medians of $repeat alternating runs (TLC: one run), including JVM start-up."
   echo
   [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
-  echo "Made by \`./ironwright bench${only:+ --only \"$only\"}$times\`"
+  echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times\`"
   machine
 } >"$work/report"
 cat "$work/report"
