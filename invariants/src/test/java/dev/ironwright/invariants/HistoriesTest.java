@@ -2,6 +2,7 @@ package dev.ironwright.invariants;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.claims.Linearizability;
@@ -15,6 +16,7 @@ import dev.ironwright.protocols.history.Sequential;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +28,23 @@ import java.util.stream.IntStream;
 
 /// Compares the linearizability checker with a direct implementation of the definition.
 class HistoriesTest {
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 2", "2, -1"})
+    void anUnknownClientIsReportedWithTheNumberOfClients(int clients, int client) {
+        var history = History.of(clients);
+        var expected = "client %d is out of range for History.of(%d)".formatted(client, clients);
+        for (var call :
+                List.<Executable>of(
+                        () -> history.invoked(client, new Register.Read()),
+                        () -> history.returned(client, 1),
+                        () -> history.abandoned(client))) {
+            var message =
+                    String.valueOf(
+                            assertThrows(IndexOutOfBoundsException.class, call).getMessage());
+            assertTrue(message.startsWith(expected), message);
+        }
+    }
 
     record Claimed(History history, Sequential<?, ?> specification, int executions)
             implements Linearizable {}

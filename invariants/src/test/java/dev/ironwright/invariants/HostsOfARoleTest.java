@@ -95,7 +95,7 @@ class HostsOfARoleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, hosts=[], 0 hosts", "2, 'hosts=[judge0, judge1]', The role has grown"})
+    @CsvSource({"0, hosts [], no hosts", "2, 'hosts [judge0, judge1]', Choose one host"})
     void theOnlyHostIsTheOnlyOne(String judges, String what, String cause) {
         var instance = Model.of(Draw.class).within(Map.of("judges", judges), Optional.empty());
         var mistake = Failures.of(() -> instance, Plan.DEFAULT).mistake();
@@ -111,6 +111,6 @@ class HostsOfARoleTest {
                 assertThrows(
                         MistakeException.class, () -> model.within(settings, Optional.empty()));
         assertEquals(Mistake.Kind.BAD_BOUNDS, thrown.mistake().kind());
-        assertTrue(thrown.mistake().what().contains("skew=0"), thrown.mistake()::what);
+        assertTrue(thrown.mistake().what().contains("skew of 0"), thrown.mistake()::what);
     }
 }

@@ -378,8 +378,8 @@ class LimitsTest {
     void namesTheBoundThatWantsTooManyHosts() {
         var refused = assertThrows(IllegalArgumentException.class, () -> lamps(2_000_000_000));
         assertEquals(
-                "a role has at most 10000 hosts: role=Lamp hosts=2000000000 within"
-                        + " Room[hosts=2000000000]",
+                "a role can have at most 10000 hosts, but Lamp has 2000000000; use fewer hosts"
+                        + " (bounds: hosts=2000000000)",
                 refused.getMessage());
     }
 }

@@ -121,10 +121,10 @@ class SetupMistakesTest {
             delimiter = '|',
             textBlock =
                     """
-                    hosts | 10   | bound out of range: hosts=10 allowed=1..9
-                    hosts | 0    | bound out of range: hosts=0 allowed=1..9
-                    hosts | many | bound is not readable: hosts=many wanted=a whole number
-                    hots  | 3    | no such bound: wanted=hots available=[hosts, last]
+                    hosts | 10   | the bound hosts=10 is out of range; use a value in 1..9
+                    hosts | 0    | the bound hosts=0 is out of range; use a value in 1..9
+                    hosts | many | invalid value for the bound hosts: "many"; expected an integer
+                    hots  | 3    | no such bound: hots; choose one of [hosts, last]
                     last  | 2    | last must differ from hosts
                     """)
     void boundsThatDoNotFitAreRefused(String name, String value, String says) {
@@ -170,10 +170,10 @@ class SetupMistakesTest {
     void aParameterWithoutDomainIsRefused() {
         var action = refusal(WithoutDomain.class);
         assertEquals(Mistake.Kind.NO_DOMAIN, action.kind());
-        assertTrue(action.what().contains("record=Add parameter=amount type=int"), action::what);
+        assertTrue(action.what().contains("Add.amount of type int"), action::what);
         var claim = refusal(ClaimWithoutDomain.class);
         assertEquals(Mistake.Kind.NO_DOMAIN, claim.kind());
-        assertTrue(claim.what().contains("record=Bounded parameter=most type=long"), claim::what);
+        assertTrue(claim.what().contains("Bounded.most of type long"), claim::what);
     }
 
     static final class Reads implements Protocol<None> {
@@ -196,7 +196,12 @@ class SetupMistakesTest {
     void anInboxOverANetworkThatConsumesIsRefused() {
         var mistake = refusal(Reads.class);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("action=Look network=unordered"), mistake::what);
+        assertTrue(
+                mistake.what()
+                        .contains(
+                                "Look requires the duplicating network, but the network is"
+                                        + " unordered"),
+                mistake::what);
     }
 
     static final class TwoRolesOfOneName implements Protocol<None> {
@@ -212,7 +217,7 @@ class SetupMistakesTest {
     void twoRolesOfOneNameAreRefused() {
         var mistake = refusal(TwoRolesOfOneName.class);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("role=counter"), mistake::what);
+        assertTrue(mistake.what().contains("same name: counter"), mistake::what);
     }
 
     static final class NothingShared implements Protocol<None> {
@@ -227,6 +232,28 @@ class SetupMistakesTest {
                 return to(self);
             }
         }
+    }
+
+    static final class UnusedShared implements Protocol<None> {
+        @Override
+        public Setup setup(None bounds) {
+            return new Setup().shared(new Other(0));
+        }
+
+        record Unchanged(Other other) implements Invariant {
+            @Override
+            public boolean holds() {
+                return other.equals(new Other(0));
+            }
+        }
+    }
+
+    @Test
+    void aClaimOverUnusedSharedVariablesSuggestsAnAction() {
+        var mistake = refusal(UnusedShared.class);
+        assertEquals(
+                "Unchanged reads the shared variables Other, which no action uses", mistake.what());
+        assertTrue(mistake.usualCause().contains("SharedAction<Other>"), mistake::usualCause);
     }
 
     static final class OtherShared implements Protocol<None> {
@@ -250,7 +277,8 @@ class SetupMistakesTest {
     void anActionOverSharedVariablesThatAreNotThereIsRefused(Class<?> protocol) {
         var mistake = refusal(protocol);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("action=Touch shared=Board"), mistake::what);
+        assertTrue(
+                mistake.what().contains("Touch reads the shared variables Board"), mistake::what);
     }
 
     /// Each claim is about something that the setup has not.
@@ -303,7 +331,7 @@ class SetupMistakesTest {
         var mistake = refusal(only);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(
-                mistake.what().contains("claim=%s about=%s".formatted(claim, about)),
+                mistake.what().contains("claim %s refers to %s".formatted(claim, about)),
                 mistake::what);
     }
 

@@ -117,6 +117,6 @@ class StepConstraintTest {
     @Test
     void aConstraintAboutStatesIsRefused() {
         var refused = assertThrows(MistakeException.class, () -> Model.of(Looking.class));
-        assertTrue(refused.mistake().what().contains("component=counter"));
+        assertTrue(refused.mistake().what().contains("component: counter"));
     }
 }

@@ -164,7 +164,7 @@ class ScenarioTest {
                     """
                     host0: Grant | host0 Grant     | my.scenario:6: expected a step
                     model: lock  | model: lok      | Did you mean lock?
-                    model: lock  | model: lock\\nset: hosts=0  | bound out of range
+                    model: lock  | model: lock\\nset: hosts=0  | hosts=0 is out of range
                     """)
     void whatCannotBeReadIsRefused(String old, String changed, String why) throws IOException {
         var run = Run.of("scenario", file(STORY.replace(old, changed.replace("\\n", "\n"))));

@@ -1,6 +1,6 @@
 package dev.ironwright.protocols;
 
-/// Something else that a [Setup] says of a protocol as a whole.
+/// A protocol-wide declaration in a [Setup], such as fairness, symmetry or a fault model.
 public sealed interface Assumption
         permits Deployment,
                 Setup.PairAgreement,

@@ -3,22 +3,23 @@ package dev.ironwright.protocols;
 import java.util.List;
 import java.util.Optional;
 
-/// A program outside as it talks to the hosts: it makes messages of requests, which are texts, and hears
-/// the answers.
+/// The client side of a generated service: translates text requests into protocol messages, and
+/// server messages into responses.
 ///
-/// Each client has one, with a public constructor that takes its own name and the list of all servers.
+/// Each client has its own instance. An implementation needs a public constructor that takes
+/// the client's [HostId] and the list of all servers.
 public interface Conversation<M extends Message> {
 
-    /// Begins a request. The one before was answered.
+    /// Starts a request after the previous one has completed.
     ///
-    /// @return what to send
-    /// @throws IllegalArgumentException when the request means nothing
+    /// @return the packets to send
+    /// @throws IllegalArgumentException if the request is malformed
     List<Packet<M>> ask(String request);
 
-    /// The answer is late, or a connection has ended: what to send again.
+    /// Returns the packets to resend after a timeout or a closed connection.
     List<Packet<M>> askAgain();
 
-    /// A host says something.
+    /// Handles a message from a server.
     Heard<M> hear(HostId source, M message);
 
     /// Returns the message that lets a server discard its state for this client. The runtime
@@ -28,9 +29,9 @@ public interface Conversation<M extends Message> {
         return Optional.empty();
     }
 
-    /// What was heard.
+    /// The result of handling a server's message.
     ///
-    /// @param packets what to send because of it
-    /// @param answer the answer to the request, when it is known now
+    /// @param packets the packets to send next
+    /// @param answer the response, if the request is now complete
     record Heard<M extends Message>(List<Packet<M>> packets, Optional<String> answer) {}
 }

@@ -10,12 +10,21 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The hosts, the network and the initial states of a protocol; immutable, each method gives a new one.
+/// The configuration of a protocol: its hosts, network, initial states, faults and fairness. It
+/// is immutable: each builder method returns a copy.
 ///
-/// @param shared the possible initial values of the shared variables; empty when there are none
-/// @param ghost the initial ghost variables, when there are any
-/// @param agreements which of the hosts' choices fit together; all of them when there are none
-/// @param assumptions what two hosts of a role agree on, what is interchangeable, what is fair, and what may go wrong
+/// ```java
+/// return new Setup()
+///         .hosts(Host.class, 3, at -> Outcome.to(new Host(at.index() == 0)))
+///         .over(Network.ORDERED)
+///         .weaklyFair(HandOn.class)
+///         .fairDelivery();
+/// ```
+///
+/// @param shared the possible initial values of the shared variables; empty if there are none
+/// @param ghost the initial ghost variables, if any
+/// @param agreements conditions that restrict the combinations of initial states
+/// @param assumptions all other declarations, such as symmetry, fairness and faults
 public record Setup(
         List<Role<?>> roles,
         Network network,
@@ -24,11 +33,11 @@ public record Setup(
         List<Agreement<?, ?>> agreements,
         List<Assumption> assumptions) {
 
-    /// The hosts that share one kind of state.
+    /// A set of hosts with the same state type, such as the acceptors in Paxos.
     ///
-    /// @param state the class of the host state, which names the role
-    /// @param hosts how many there are
-    /// @param start what each host starts with: a state, packets already sent, or several choices
+    /// @param state the host state class, which also names the role
+    /// @param hosts the number of hosts
+    /// @param start returns a host's possible initial states, with any initially sent messages
     public record Role<H>(Class<H> state, int hosts, Function<Local, Outcome<H>> start) {
 
         private static final int MOST_HOSTS = 10_000;
@@ -36,17 +45,17 @@ public record Setup(
         public Role {
             if (hosts < 0) {
                 throw new IllegalArgumentException(
-                        "a role has no negative number of hosts: role=%s hosts=%d"
+                        "the role %s has %d hosts; use 0 or more"
                                 .formatted(state.getSimpleName(), hosts));
             }
             if (hosts > MOST_HOSTS) {
                 throw new IllegalArgumentException(
-                        "a role has at most %d hosts: role=%s hosts=%d"
+                        "a role can have at most %d hosts, but %s has %d; use fewer hosts"
                                 .formatted(MOST_HOSTS, state.getSimpleName(), hosts));
             }
         }
 
-        /// The role's name: the state's class name with a small first letter.
+        /// Returns the name of the state class with a lowercase first letter.
         public String name() {
             return nameOf(state);
         }
@@ -57,40 +66,38 @@ public record Setup(
         }
     }
 
-    /// What is true of the starts of each host of one role and each host of another, or of each host and
-    /// the shared variables.
+    /// A condition on the initial states of each pair of hosts from two roles, or of each host
+    /// and the shared variables.
     ///
-    /// @param written where the model says so, when that is known
+    /// @param written the source location of the declaration, if known
     public record Agreement<A, B>(
             Class<A> one,
             Class<B> other,
             BiPredicate<A, B> holds,
             Optional<StackTraceElement> written) {
 
-        /// Said in no known place.
+        /// Creates a condition without a source location.
         public Agreement(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
             this(one, other, holds, Optional.empty());
         }
     }
 
-    /// What is true of the starts of every two hosts of a role, the first of them given first.
+    /// A condition on the initial states of each pair of hosts in one role, lower index first.
     ///
-    /// @param written where the model says so, when that is known
+    /// @param written the source location of the declaration, if known
     public record PairAgreement<H>(
             Class<H> role, BiPredicate<At<H>, At<H>> holds, Optional<StackTraceElement> written)
             implements Assumption {}
 
-    /// What may be exchanged everywhere in a state without making a difference.
+    /// A set of interchangeable hosts or values, for symmetry reduction.
     public sealed interface Symmetry extends Assumption {
 
-        /// The hosts of a role.
-        ///
-        /// @param state the class of the host state
+        /// Symmetry among the hosts with the given state class.
         record OfHosts(Class<?> state) implements Symmetry {}
 
-        /// Values that have no order and of which none is special.
+        /// Symmetry among values that the protocol compares only for equality.
         ///
-        /// @param values records or enum constants
+        /// @param values distinct records or enum constants
         record OfValues(List<?> values) implements Symmetry {
 
             public OfValues {
@@ -98,14 +105,14 @@ public record Setup(
                 for (var value : values) {
                     if (!(value instanceof Record || value instanceof Enum<?>)) {
                         throw new IllegalArgumentException(
-                                "symmetric values are records or enum constants, so that each is"
-                                        + " found wherever it occurs: value=%s type=%s"
-                                                .formatted(value, value.getClass().getName()));
+                                "the symmetric value %s has the type %s; use a record or an enum"
+                                        .formatted(value, value.getClass().getName()));
                     }
                 }
                 if (Set.copyOf(values).size() < values.size()) {
                     throw new IllegalArgumentException(
-                            "symmetric values are different ones: values=" + values);
+                            "the symmetric values contain duplicates; list each value once: "
+                                    + values);
                 }
             }
         }
@@ -118,7 +125,7 @@ public record Setup(
         assumptions = List.copyOf(assumptions);
     }
 
-    /// No hosts yet, and the network that keeps everything.
+    /// Creates a setup with no hosts and the network [Network#UNORDERED_DUPLICATING].
     public Setup() {
         this(
                 List.of(),
@@ -129,14 +136,15 @@ public record Setup(
                 List.of());
     }
 
-    /// Adds `count` hosts that each start as `start` says; `Outcome.oneOf` gives several choices.
+    /// Adds a role with `count` hosts. `start` returns each host's initial state, or several
+    /// with [Outcome#oneOf].
     public <H> Setup hosts(Class<H> state, int count, Function<Local, Outcome<H>> start) {
         var all = new ArrayList<>(roles);
         all.add(new Role<>(state, count, start));
         return new Setup(all, network, shared, ghost, agreements, assumptions);
     }
 
-    /// Packets travel over this network.
+    /// Sets the network model.
     public Setup over(Network kind) {
         RepeatedSettings.replaces(network != kind && network != new Setup().network, "over");
         return new Setup(roles, kind, shared, ghost, agreements, assumptions);
@@ -148,7 +156,7 @@ public record Setup(
         return assuming(List.of(new Capacity(packets)));
     }
 
-    /// There are shared variables, which start with one of these values.
+    /// Declares shared variables and their possible initial values.
     public Setup shared(Object first, Object... others) {
         RepeatedSettings.replaces(!shared.isEmpty(), "shared");
         var all = new ArrayList<>();
@@ -157,47 +165,49 @@ public record Setup(
         return new Setup(roles, network, all, ghost, agreements, assumptions);
     }
 
-    /// There are ghost variables, which only claims read.
+    /// Declares ghost variables and their initial value.
     public Setup ghost(Ghost<?> start) {
         RepeatedSettings.replaces(ghost.isPresent(), "ghost");
         return new Setup(roles, network, shared, Optional.of(start), agreements, assumptions);
     }
 
-    /// The same without ghost variables, for a question in which no claim reads them.
+    /// Removes the ghost variables, for a check in which no claim reads them.
     public Setup withoutGhost() {
         return new Setup(roles, network, shared, Optional.empty(), agreements, assumptions);
     }
 
-    /// Of the hosts' choices of a start, only those where this is true of every two such hosts. Two
-    /// hosts of one role are asked both ways, and no host is asked about itself. The class of the shared
-    /// variables may stand for a role.
+    /// Restricts the initial states to those in which `holds` is true for every pair of
+    /// distinct hosts from the two roles.
+    ///
+    /// If the roles are the same, each pair is tested in both orders. Either class may also be
+    /// that of the shared variables.
     public <A, B> Setup where(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
         var all = new ArrayList<>(agreements);
         all.add(new Agreement<>(one, other, holds, caller()));
         return new Setup(roles, network, shared, ghost, all, assumptions);
     }
 
-    /// Of the hosts' choices of a start, only those where this is true of every two hosts of this role,
-    /// asked once, with the one that has the lower index first.
+    /// Restricts the initial states to those in which `holds` is true for every pair of hosts
+    /// in the role. Each pair is tested once, lower index first.
     public <H> Setup where(Class<H> role, BiPredicate<At<H>, At<H>> holds) {
         return assuming(List.of(new PairAgreement<>(role, holds, caller())));
     }
 
-    /// Where the model calls the method of this class that asks.
+    /// Returns the source location of the model's call to this class.
     private static Optional<StackTraceElement> caller() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.skip(2).findFirst())
                 .map(StackWalker.StackFrame::toStackTraceElement);
     }
 
-    /// The hosts of this role are interchangeable: nothing that any of them does, and no claim, would
-    /// be different if two of them changed places. A search may then take states for one that differ
-    /// in the names of these hosts alone; it checks while it does that they are.
+    /// Declares the hosts of a role interchangeable: permuting them affects no action or claim.
+    /// Symmetry reduction can then merge states that differ only by such a permutation, and it
+    /// validates the declaration during the search.
     public Setup symmetric(Class<?> role) {
         return symmetric(new Symmetry.OfHosts(role));
     }
 
-    /// These values, records or enum constants, are interchangeable like the hosts of a role.
+    /// Declares records or enum constants interchangeable, for symmetry reduction.
     public Setup symmetric(List<?> values) {
         return symmetric(new Symmetry.OfValues(values));
     }
@@ -206,60 +216,60 @@ public record Setup(
         return assuming(List.of(symmetry));
     }
 
-    /// What is interchangeable.
+    /// Returns the declared symmetries.
     public List<Symmetry> symmetries() {
         return assumed(Symmetry.class);
     }
 
-    /// Each of these actions is taken, in every host, when it stays enabled.
+    /// Assumes weak fairness for each action on each host: if it stays enabled, it is
+    /// eventually taken.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup weaklyFair(Class<? extends Action<?>>... actions) {
         return assuming(Stream.of(actions).<Fairness>map(Fairness.Weak::new).toList());
     }
 
-    /// Each of these actions is taken again and again, in every host, when it is enabled again and
-    /// again.
+    /// Assumes strong fairness for each action on each host: if it is enabled infinitely often,
+    /// it is taken infinitely often.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup stronglyFair(Class<? extends Action<?>>... actions) {
         return assuming(Stream.of(actions).<Fairness>map(Fairness.Strong::new).toList());
     }
 
-    /// One or the other of these actions is taken, in every host, when it has always one that is enabled.
+    /// Assumes weak fairness for the disjunction of the actions, on each host.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup weaklyFairOneOf(Class<? extends Action<?>>... actions) {
         return assuming(List.of(new Fairness.OneOf(List.of(actions), false, Optional.empty())));
     }
 
-    /// One or the other of these actions is taken again and again, in every host, when it has again and
-    /// again one that is enabled.
+    /// Assumes strong fairness for the disjunction of the actions, on each host.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup stronglyFairOneOf(Class<? extends Action<?>>... actions) {
         return assuming(List.of(new Fairness.OneOf(List.of(actions), true, Optional.empty())));
     }
 
-    /// This action is taken, in every host, when it stays enabled and this stays true of it and of the
-    /// state that it moves.
+    /// Assumes weak fairness, on each host, for the steps whose action and state satisfy
+    /// `when`.
     public <S, A extends Action<S>> Setup weaklyFairWhen(Class<A> action, BiPredicate<A, S> when) {
         return assuming(List.of(Fairness.OneOf.when(action, when, false)));
     }
 
-    /// This action is taken again and again, in every host, when it is again and again enabled where this
-    /// is true of it and of the state that it moves.
+    /// Assumes strong fairness, on each host, for the steps whose action and state satisfy
+    /// `when`.
     public <S, A extends Action<S>> Setup stronglyFairWhen(
             Class<A> action, BiPredicate<A, S> when) {
         return assuming(List.of(Fairness.OneOf.when(action, when, true)));
     }
 
-    /// Every packet that can be received again and again is: what is sent often enough arrives.
+    /// Assumes that a packet that can be received infinitely often is eventually received.
     public Setup fairDelivery() {
         return assuming(List.of(new Fairness.Delivery()));
     }
 
-    /// Every clock ticks as long as it can: time goes on.
+    /// Assumes that every clock keeps ticking while it can.
     public Setup fairClocks() {
         return assuming(List.of(new Fairness.Clocks()));
     }
@@ -287,12 +297,12 @@ public record Setup(
         return assuming(List.of(new AssumedBound(Optional.empty(), reason)));
     }
 
-    /// Every host tries all its actions in turn.
+    /// Assumes round-robin scheduling, which makes every action of every host weakly fair.
     public Setup roundRobin() {
         return assuming(List.of(new Fairness.RoundRobin()));
     }
 
-    /// What is taken for granted about steps being taken.
+    /// Returns the fairness assumptions.
     public List<Fairness> fairness() {
         return assumed(Fairness.class);
     }
@@ -312,26 +322,26 @@ public record Setup(
         return new Setup(roles, network, shared, ghost, agreements, others).assuming(List.of(all));
     }
 
-    /// Each host has a clock that shows 0 to `last`; nothing keeps them together.
+    /// Gives each host a clock that runs from 0 to `last`, with unlimited skew.
     public Setup clocks(int last) {
         return clocks(last, last);
     }
 
-    /// Each host has a clock that shows 0 to `last`, and no two are further apart than `skew`.
+    /// Gives each host a clock that runs from 0 to `last`. Any two differ by at most `skew`.
     public Setup clocks(int last, int skew) {
         return replacing(faults().clocks(new Faults.Clocks(last, skew)));
     }
 
-    /// The hosts of this role are programs outside, which ask with one of these messages and are
-    /// answered by the other. Each has a whole number, which comes back with the answer, and a text.
+    /// Declares a role of external clients that use one request and one reply type; see
+    /// [Clients].
     public Setup clients(
             Class<?> role, Class<? extends Message> request, Class<? extends Message> reply) {
         RepeatedSettings.report(clients().isPresent(), "clients", "is ignored. Use .programs(…)");
         return assuming(List.of(new Clients(role, request, reply)));
     }
 
-    /// The hosts of these roles are programs outside, which talk to the others as a conversation says:
-    /// where [#clients(Class, Class, Class)] is too simple.
+    /// Declares roles of external clients with custom logic, for protocols that need more than
+    /// [#clients(Class, Class, Class)].
     public Setup programs(Class<? extends Conversation<?>> conversation, Class<?>... roles) {
         RepeatedSettings.report(programs().isPresent(), "programs", "is ignored. Merge the calls");
         return assuming(List.of(new Programs(conversation, Set.of(roles))));
@@ -378,28 +388,28 @@ public record Setup(
                 .findFirst();
     }
 
-    /// The conversations of programs outside, when there are any.
+    /// Returns the declaration of clients with custom logic, if any.
     public Optional<Programs> programs() {
         return assumed(Programs.class).stream().findFirst();
     }
 
-    /// True when the hosts of this role are programs outside.
+    /// Returns true if the role represents external clients.
     public boolean isOutside(Class<?> role) {
         return clients().filter(it -> it.role() == role).isPresent()
                 || programs().filter(it -> it.roles().contains(role)).isPresent();
     }
 
-    /// True when programs outside ask the hosts.
+    /// Returns true if the protocol has external clients.
     public boolean serves() {
         return clients().isPresent() || programs().isPresent();
     }
 
-    /// How programs outside talk to the hosts, when they do.
+    /// Returns the declaration of request-reply clients, if any.
     public Optional<Clients> clients() {
         return assumed(Clients.class).stream().findFirst();
     }
 
-    /// What may happen that no host does: what goes wrong, and the ticks of clocks.
+    /// Returns the fault model, including the clocks.
     public Faults faults() {
         return assumed(Faults.class).stream().findFirst().orElseGet(Faults::new);
     }
@@ -414,16 +424,17 @@ public record Setup(
         return assumptions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /// True when all hosts may start in these states together.
+    /// Returns true if an initial state satisfies all `where` conditions.
     ///
-    /// @param starts a state for each host, then the shared variables, if there are any
+    /// @param starts the state of each host, followed by the shared variables, if any
     public boolean allows(List<?> starts) {
         return new StartConditions(this).allow(starts);
     }
 
-    /// Where the `where` is written that allows none of these starts; the first, when it takes several.
+    /// Returns the source location of the `where` condition that excludes all the given initial
+    /// states, or of the first condition if no single one does.
     ///
-    /// @param starts of which [#allows] is false of each
+    /// @param starts initial states that [#allows] rejects
     public Optional<StackTraceElement> excluding(List<? extends List<?>> starts) {
         return new StartConditions(this).excluding(starts);
     }

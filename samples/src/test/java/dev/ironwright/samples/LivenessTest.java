@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What must happen in the samples, and what need not.
+/// Checks the expected liveness verdicts of the samples.
 class LivenessTest {
 
     @ParameterizedTest

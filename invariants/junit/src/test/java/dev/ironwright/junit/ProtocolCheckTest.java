@@ -139,7 +139,7 @@ class ProtocolCheckTest {
     void anotherVerdictThanTheExpectedOneFails() {
         var message = messageOf(ProtocolCheck.of(new Ticket()).expect("violated:OneTicket"));
         assertTrue(message.startsWith("Holds: "), message);
-        assertTrue(message.contains("expected=violated:OneTicket found=holds"), message);
+        assertTrue(message.contains("verdict violated:OneTicket, but found holds"), message);
     }
 
     @Test
