@@ -38,6 +38,7 @@ final class ClassPathOption {
                     "scenario",
                     "generate",
                     "run",
+                    "cluster",
                     "conform");
 
     private ClassPathOption() {}

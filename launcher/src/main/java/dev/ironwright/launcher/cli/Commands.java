@@ -42,6 +42,7 @@ public final class Commands {
                     .put("course", CourseCommand::new)
                     .put("generate", GenerateCommand::new)
                     .put("run", RunCommand::new)
+                    .put("cluster", ClusterCommand::new)
                     .put("conform", ConformCommand::new)
                     .put("completion", CompletionCommand::new)
                     .put("manual", ManualCommand::new)

@@ -150,4 +150,9 @@ public final class ParsedOptions {
         }
         return settings;
     }
+
+    /// Returns all values of a repeatable parameter.
+    List<String> parameters(int index) {
+        return parsed.matchedPositionalValue(index, List.of());
+    }
 }

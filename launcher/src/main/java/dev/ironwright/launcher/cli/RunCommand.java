@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
 import dev.ironwright.protocols.generator.GeneratedServers;
@@ -92,22 +93,8 @@ final class RunCommand implements Command {
         if (!given.has("--bench")) {
             refuse(given, OF_BENCH, "needs --bench, as in --bench 10s");
         }
-        var spec = given.parameter(0).orElseThrow();
-        var ready =
-                new ModelChoice(
-                                spec,
-                                Map.of(),
-                                Map.of(),
-                                List.of(),
-                                Optional.empty(),
-                                ClassPathOption.of(given))
-                        .load();
-        var cache = GeneratedServers.cache(console.around().environment());
-        var generated = GeneratedServers.cached(ready.loaded(), cache);
-        var application = given.text("--app").filter(name -> name.endsWith(".java"));
-        if (application.isPresent()) {
-            generated = generated.with(Path.of(application.get()), cache);
-        }
+        var ready = model(given);
+        var generated = servers(ready, given, console);
         try {
             return given.has("--replica") || given.has("--config")
                     ? replica(given, generated.code())
@@ -169,5 +156,27 @@ final class RunCommand implements Command {
                         "one server of a cluster needs --replica and --config: missing=" + option,
                         "Add %s %s".formatted(option, example))
                 .asException();
+    }
+
+    static Ready model(ParsedOptions given) {
+        return new ModelChoice(
+                        given.parameter(0).orElseThrow(),
+                        Map.of(),
+                        Map.of(),
+                        List.of(),
+                        Optional.empty(),
+                        ClassPathOption.of(given))
+                .load();
+    }
+
+    /// Compiles the servers, with the state machine that `--app` names.
+    static GeneratedServers servers(Ready ready, ParsedOptions given, Console console)
+            throws IOException {
+        var cache = GeneratedServers.cache(console.around().environment());
+        var generated = GeneratedServers.cached(ready.loaded(), cache);
+        var application = given.text("--app").filter(name -> name.endsWith(".java"));
+        return application.isPresent()
+                ? generated.with(Path.of(application.get()), cache)
+                : generated;
     }
 }

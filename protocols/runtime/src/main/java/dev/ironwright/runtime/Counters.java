@@ -44,12 +44,15 @@ public final class Counters {
         /// Chunks of large messages sent to servers.
         CHUNKS_SENT,
         /// Times that the host paused because a peer's queue was full.
-        PAUSES
+        PAUSES,
+        /// Times that this server gained or lost leadership.
+        LEADER_CHANGES
     }
 
     private static final long LONGEST_SYNC_MICROS = 60_000_000;
 
     private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
+    private final LongAdder syncNanos = new LongAdder();
     private final AtomicHistogram syncs = new AtomicHistogram(LONGEST_SYNC_MICROS, 2);
 
     /// All at zero.
@@ -78,7 +81,12 @@ public final class Counters {
         return Objects.requireNonNull(counts.get(count));
     }
 
+    long totalSyncMicros() {
+        return syncNanos.sum() / 1000;
+    }
+
     void synced(long nanos) {
+        syncNanos.add(nanos);
         syncs.recordValue(Math.clamp(nanos / 1000, 0, LONGEST_SYNC_MICROS));
     }
 

@@ -243,7 +243,7 @@ final class DurableHost {
         peer.outbox.supersede(number);
     }
 
-    /// Drops the messages below this number. Only journals of earlier versions contain this.
+    /// Drops the messages below this number.
     void lose(Peer peer, long number) {
         note(Change.LOST, peer).putNumber(number);
         peer.outbox.removeBefore(number);
@@ -271,5 +271,18 @@ final class DurableHost {
     /// All of it as it is now. The bytes may be asked for later and from another thread.
     Supplier<byte[]> state() {
         return HostState.of(this);
+    }
+
+    /// Admits only this incarnation of a peer, and discards the packets from and to its predecessor.
+    void fence(Peer peer, long incarnation) {
+        for (int place = waiting.size() - 1; place >= 0; place--) {
+            if (waiting.get(place).source.equals(peer.name)) {
+                forget(place);
+            }
+        }
+        if (setup.code().toleratesLoss()) {
+            lose(peer, peer.outbox.end());
+        }
+        admit(peer, incarnation);
     }
 }

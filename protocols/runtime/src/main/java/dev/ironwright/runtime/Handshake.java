@@ -116,6 +116,8 @@ final class Handshake {
                 return false;
             }
             heard = true;
+            learnMembers(hello.profile());
+            ServerLog.info(options.reports(), "connected to " + peer.name);
         }
         helloAt = hello.heard() ? Long.MAX_VALUE : host.time;
         return news;
@@ -140,10 +142,23 @@ final class Handshake {
         return problem.isEmpty();
     }
 
+    /// Lets this server recognize a lost disk even of a member that it has never met.
+    private void learnMembers(PeerProfile profile) {
+        for (var member : host.peers()) {
+            long known =
+                    member.index < profile.members().size()
+                            ? profile.members().get(member.index)
+                            : 0;
+            if (member != host.self() && member.incarnation == 0 && known != 0) {
+                host.meet(member, known);
+            }
+        }
+    }
+
     private void checkSelf(Hello hello) {
         if (hello.met() != 0 && hello.met() != incarnation) {
             throw new HostStoppedException(
-                    "this host has forgotten what it promised: %s knows it as another, incarnation=%016x and not %016x. Start it with the folder that it had, or let all others admit the new incarnation."
+                    "this host has forgotten what it promised: %s knows it as another, incarnation=%016x and not %016x. Start it with its previous data directory, or rebuild that with the replace command."
                             .formatted(peer.name, hello.met(), incarnation));
         }
         boolean known = hello.incarnation() == peer.incarnation;
@@ -167,7 +182,7 @@ final class Handshake {
                 return true;
             }
             return refuse(
-                    "it has come back as another, incarnation=%016x and not %016x. Start it with the folder that it had, or admit the new incarnation."
+                    "it has come back as another, incarnation=%016x and not %016x. Start it with its previous data directory, or rebuild that with the replace command."
                             .formatted(hello.incarnation(), peer.incarnation));
         }
         if (hello.received() < acknowledgedThen || hello.sent() < receivedThen) {

@@ -57,4 +57,9 @@ public interface Host {
     default Optional<String> stateMachine() {
         return Optional.empty();
     }
+
+    /// Returns the operator's view of this host, if its model is marked `@Replicated`.
+    default Optional<ReplicaView> replicaView() {
+        return Optional.empty();
+    }
 }

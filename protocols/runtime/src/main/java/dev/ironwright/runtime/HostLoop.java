@@ -370,6 +370,35 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return true;
     }
 
+    /// Durably switches to a new incarnation of a peer.
+    ///
+    /// @throws IOException if there is no such peer
+    void fence(HostName peer, long incarnation) throws IOException {
+        var link = links.get(peer);
+        if (link == null) {
+            throw new IOException(peer + " is not a peer");
+        }
+        try {
+            // A pending snapshot must start before anything newer is written.
+            awaitWriting();
+            finishWriting();
+            link.fence(incarnation);
+            writeAll();
+        } catch (IOException e) {
+            stopped =
+                    new HostStoppedException("the journal cannot be written: " + e.getMessage(), e);
+            throw stopped;
+        }
+    }
+
+    List<Link> links() {
+        return allLinks;
+    }
+
+    long incarnation() {
+        return journal.incarnation();
+    }
+
     DurableHost durable() {
         return host;
     }

@@ -47,7 +47,7 @@ record HostState(
                 peer.outbox.messages());
     }
 
-    private byte[] write() {
+    byte[] write() {
         var bytes = new ByteWriter(1 << 16);
         bytes.putNumber(time).putNumber(sent).putBytes(host.get());
         bytes.putNumber(waiting.size());
@@ -62,24 +62,45 @@ record HostState(
         return bytes.finish();
     }
 
-    static void read(byte[] state, DurableHost to, HostSetup setup) throws IOException {
-        var in = new ByteReader(ByteBuffer.wrap(state));
-        to.time = in.readNumber();
-        to.sent = in.readNumber();
-        to.host = setup.restore(in.readBytes());
+    /// Splits a snapshot into its parts without decoding the model's state.
+    static HostState parse(byte[] snapshot, int servers) throws IOException {
+        var in = new ByteReader(ByteBuffer.wrap(snapshot));
+        long time = in.readNumber();
+        long sent = in.readNumber();
+        var host = in.readBytes();
+        var waiting = new ArrayList<Host.Sent>();
         for (int left = in.readInt(); left > 0; left--) {
-            to.waiting.add(in.readName(), in.readBytes(), to.time);
+            waiting.add(new Host.Sent(in.readName(), in.readBytes()));
         }
-        for (var peer : to.peers()) {
-            peer.incarnation = in.readLong();
-            peer.received = in.readNumber();
-            peer.acknowledged = in.readNumber();
-            long first = in.readNumber();
+        var links = new ArrayList<Link>();
+        while (links.size() < servers) {
             var messages = new ArrayList<byte[]>();
+            links.add(
+                    new Link(
+                            in.readLong(),
+                            in.readNumber(),
+                            in.readNumber(),
+                            in.readNumber(),
+                            messages));
             for (int left = in.readInt(); left > 0; left--) {
                 messages.add(in.readBytes());
             }
-            peer.outbox.restore(first, messages);
+        }
+        return new HostState(time, sent, () -> host, waiting, links);
+    }
+
+    static void read(byte[] snapshot, DurableHost to, HostSetup setup) throws IOException {
+        var state = parse(snapshot, to.peers().size());
+        to.time = state.time;
+        to.sent = state.sent;
+        to.host = setup.restore(state.host.get());
+        state.waiting.forEach(packet -> to.waiting.add(packet.to(), packet.message(), to.time));
+        for (var peer : to.peers()) {
+            var link = state.links.get(peer.index);
+            peer.incarnation = link.incarnation;
+            peer.received = link.received;
+            peer.acknowledged = link.acknowledged;
+            peer.outbox.restore(link.first, link.messages);
         }
     }
 }

@@ -100,6 +100,19 @@ final class Link {
         return backlog;
     }
 
+    boolean isAccepted() {
+        return handshake.isHeard();
+    }
+
+    /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.
+    void fence(long incarnation) {
+        host.fence(peer, incarnation);
+        backlog.reset();
+        chunks.discard();
+        sendAgain();
+        connected();
+    }
+
     void connected() {
         early.clear();
         missingAt = Long.MAX_VALUE;

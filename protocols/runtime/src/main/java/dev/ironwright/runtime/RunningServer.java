@@ -47,12 +47,16 @@ public final class RunningServer implements AutoCloseable {
             log.ifPresent(StepLog::close);
             throw e;
         }
+        var admin =
+                new AdminService(
+                        configuration, transport, loop, status, open.counters, open.reports);
+        transport.administer(admin);
         transport.start(
-                configuration, new TcpTransport.Runner(loop, loop::turn, failure::complete));
+                configuration, new TcpTransport.Runner(loop, admin::turn, failure::complete));
     }
 
     /// What a server has open before it runs.
-    private record Open(TcpTransport transport, Journal journal, Counters counters) {}
+    private record Open(TcpTransport transport, Counters counters, Consumer<String> reports) {}
 
     /// Starts a server where the configuration says.
     ///
@@ -78,16 +82,25 @@ public final class RunningServer implements AutoCloseable {
             Consumer<String> reports)
             throws IOException {
         Journal journal = NoJournal.begin();
+        long begin = System.nanoTime();
+        var origin = "started without a data directory";
         try {
             var setup =
                     new HostSetup(code, self, configuration.servers(), configuration.parameters());
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(self.toString());
+                origin = (DiskJournal.exists(folder) ? "recovered from " : "initialized ") + folder;
                 journal = DiskJournal.open(folder, setup.identity(configuration.name()));
             }
-            var open = new Open(transport, journal, new Counters());
+            var open = new Open(transport, new Counters(), reports);
             var options = LoopOptions.defaults(reports);
             var loop = HostLoop.open(setup, options, journal, transport, open.counters);
+            ServerLog.info(
+                    reports,
+                    "%s in %s ms"
+                            .formatted(
+                                    origin,
+                                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin)));
             return new RunningServer(setup, configuration, open, loop);
         } catch (IOException | RuntimeException e) {
             transport.close();

@@ -61,12 +61,36 @@ public final class Server {
 
     /// Runs until the process is told to end, and then ends it.
     ///
-    /// @param args the options `--host` and `--config`
+    /// @param args the options `--host` and `--config`, or one of the [ClusterCommands]
     public static void main(HostCode code, String[] args) {
         System.exit(new Server(code).run(List.of(args)));
     }
 
     private int run(List<String> args) {
+        if (args.isEmpty() || args.contains("--help")) {
+            var to = args.isEmpty() ? err : out;
+            to.printf("usage: %s%n   or: COMMAND [OPTIONS]%n%nCommands:%n", USAGE);
+            ClusterCommands.COMMANDS.forEach(command -> to.println(command.help()));
+            to.printf("%nOptions:%n");
+            ClusterCommands.OPTIONS.forEach(option -> to.println(option.help()));
+            return args.isEmpty() ? UNUSABLE : 0;
+        }
+        return args.contains("--host") ? runServer(args) : runCommand(args);
+    }
+
+    private int runCommand(List<String> args) {
+        try {
+            return ClusterCommands.run(code, args, out) ? 0 : FAILED;
+        } catch (BadConfigurationException | IllegalArgumentException e) {
+            err.println(e.getMessage());
+            return UNUSABLE;
+        } catch (IOException | InterruptedException e) {
+            err.println(e.getMessage());
+            return FAILED;
+        }
+    }
+
+    private int runServer(List<String> args) {
         try {
             var options = options(args);
             if (options.endsWithInput) {
@@ -158,6 +182,9 @@ public final class Server {
         boolean failed = server.failure().isDone();
         try {
             server.close();
+            if (!failed) {
+                ServerLog.info(log, "shut down");
+            }
         } catch (IOException e) {
             log.error("the final snapshot failed: " + e.getMessage());
             failed = true;

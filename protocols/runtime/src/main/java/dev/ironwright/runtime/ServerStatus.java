@@ -39,6 +39,20 @@ final class ServerStatus {
         status.put("cluster", configuration.name());
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt));
+        loop.host()
+                .replicaView()
+                .ifPresent(replica -> {
+                    status.put("leader", replica.isLeader());
+                    if (!replica.members().isEmpty()) {
+                        status.put(
+                                "members",
+                                replica.members().stream().map(HostName::toString).toList());
+                    }
+                });
+        status.put("peers", peers());
+        var queued = new LinkedHashMap<HostName, Long>();
+        loop.links().forEach(link -> queued.put(link.peer().name, link.peer().outbox.bytes()));
+        status.put("queuedBytes", queued);
         status.put("process", ProcessUse.now());
         status.put("state", loop.host().fields());
         status.put("network", transport.status());
@@ -46,6 +60,16 @@ final class ServerStatus {
         status.put("journalMicros", journalMicros());
         status.put("parameters", configuration.parameters());
         return status;
+    }
+
+    /// Returns for each peer whether it is connected and has passed the handshake.
+    Map<HostName, Boolean> peers() {
+        var peers = new LinkedHashMap<HostName, Boolean>();
+        for (var link : loop.links()) {
+            peers.put(
+                    link.peer().name, link.isAccepted() && transport.isConnected(link.peer().name));
+        }
+        return peers;
     }
 
     private Map<String, Long> counts() {
@@ -75,6 +99,8 @@ final class ServerStatus {
         latencies.put("p50", micros.getValueAtPercentile(50));
         latencies.put("p99", micros.getValueAtPercentile(99));
         latencies.put("max", micros.getMaxValue());
+        latencies.put("sum", counters.totalSyncMicros());
+        latencies.put("count", micros.getTotalCount());
         return latencies;
     }
 }

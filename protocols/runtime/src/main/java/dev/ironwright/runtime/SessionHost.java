@@ -246,4 +246,9 @@ final class SessionHost implements Host {
     public Optional<String> stateMachine() {
         return host.stateMachine();
     }
+
+    @Override
+    public Optional<ReplicaView> replicaView() {
+        return host.replicaView();
+    }
 }

@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/// Says over HTTP what a server is doing, to this machine only: `/` for people, `/status.json` for
-/// programs.
+/// Serves a server's status over HTTP on loopback: `/`, `/status.json` and `/metrics`.
 public final class StatusPage implements AutoCloseable {
 
     private static final int OK = 200;
@@ -92,8 +91,8 @@ public final class StatusPage implements AutoCloseable {
 
     private void page(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
-        if (!Set.of("/", "/status.json").contains(path)) {
-            send(exchange, NOT_FOUND, "text/plain", "there are / and /status.json\n");
+        if (!Set.of("/", "/status.json", "/metrics").contains(path)) {
+            send(exchange, NOT_FOUND, "text/plain", "not found. Use /, /status.json or /metrics\n");
             return;
         }
         Map<String, Object> now;
@@ -109,6 +108,8 @@ public final class StatusPage implements AutoCloseable {
         }
         if (path.equals("/")) {
             send(exchange, OK, "text/html", HEAD.replace("TITLE", escape(title)) + tables(now));
+        } else if (path.equals("/metrics")) {
+            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(now));
         } else {
             send(exchange, OK, "application/json", new Gson().toJson(now) + "\n");
         }

@@ -44,6 +44,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final List<Connection> unflushed = new ArrayList<>();
     private final Map<HostName, String> problems = new TreeMap<>();
     private @Nullable Runner runner;
+    private @Nullable AdminService admin;
     private boolean turnComes;
     private boolean turned;
     private boolean timerSet;
@@ -113,6 +114,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
                                 IDLE_MILLIS,
                                 IDLE_MILLIS,
                                 TimeUnit.MILLISECONDS);
+    }
+
+    /// Also serves administrative requests. Call it before [#start].
+    void administer(AdminService service) {
+        endpoint.loop().execute(() -> admin = service);
     }
 
     private void dial(HostName server, InetSocketAddress where) {
@@ -272,6 +278,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
         @Override
         public void received(Connection connection, int client, byte[] frame)
                 throws RefusedException {
+            var service = admin;
+            if (client == AdminService.CHANNEL && service != null) {
+                run(_ -> service.received(connection, frame));
+                return;
+            }
             var source = source(connection, client);
             if (client == Datagrams.CONTROL) {
                 if (datagrams.isPresent()) {
@@ -299,6 +310,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
             neighbours.leave(connection);
             datagrams.ifPresent(udp -> udp.remove(connection));
             endpoint.count(why);
+            if (admin != null && runner != null) {
+                admin.closed(connection, why, detail);
+            }
             if (dialed != null) {
                 problems.put(dialed, detail);
             }

@@ -40,7 +40,8 @@ class ServerProcessesTest {
             assertArrayEquals(bytes("two"), client.ask(bytes("two"), PATIENCE));
             var status = awaitStatus(servers);
             assertEquals(FIRST.toString(), status.get("host").getAsString());
-            assertTrue(servers.lastLines(FIRST, 1).getFirst().contains("listens on"));
+            var output = servers.lastLines(FIRST, 100);
+            assertEquals(2, output.stream().filter(line -> line.contains("listens on")).count());
         }
     }
 

@@ -53,9 +53,10 @@ final class ServerTest {
         }
         var process = start("--host", "replica0", "--config", configuration(port));
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            assertTrue(out.readLine().matches("\\S+Z INFO  replica0 initialized .* in \\d+ ms"));
             assertEquals("replica0 of echo listens on 127.0.0.1:" + port, out.readLine());
             process.toHandle().destroy();
-            assertEquals(List.of(), out.readAllLines());
+            assertLinesMatch(List.of("\\S+Z INFO  replica0 shut down"), out.readAllLines());
         }
         assertEquals(0, process.waitFor());
         assertTrue(Files.exists(folder.resolve("replica0")));

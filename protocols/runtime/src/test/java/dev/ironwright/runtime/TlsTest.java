@@ -150,4 +150,24 @@ final class TlsTest {
                     "all clients to leave", () -> cluster.network(0, "clients").equals(0));
         }
     }
+
+    @Test
+    void onlyAServerCertificatePermitsABackup() throws Exception {
+        try (var cluster = cluster()) {
+            AdminServiceTest.awaitHealthy(cluster.configuration(client));
+            try (var outsider = AdminClient.connect(cluster.configuration(client), PATIENCE);
+                    var operator =
+                            AdminClient.connect(
+                                    cluster.configuration(
+                                            Optional.ofNullable(signed.get("replica1"))),
+                                    PATIENCE)) {
+                assertEquals(
+                        "replica0: a client certificate does not permit this. Use a server's"
+                                + " configuration file.",
+                        assertThrows(IOException.class, () -> outsider.capture(Map.of()))
+                                .getMessage());
+                assertEquals(2, operator.capture(Map.of()).size());
+            }
+        }
+    }
 }

@@ -2,6 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.KeyValueService;
+import dev.ironwright.protocols.Replicated;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
 import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
@@ -16,6 +17,7 @@ import java.util.stream.LongStream;
 /// state transfer, a reply cache, and view changes whose timeouts adapt. This is its protocol layer
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value")
+@Replicated(Replacement.class)
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// How a term gets its leader, or none.
-interface Elections {
+public interface Elections {
 
     private static Set<HostId> plus(Set<HostId> votes, HostId voter) {
         return Stream.concat(votes.stream(), Stream.of(voter))

@@ -2,6 +2,7 @@ package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.KeyValueService;
+import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 import dev.ironwright.samples.raftservice.RaftMessage.Request;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 /// clients whose requests are applied once (6.3), reads without an entry in the log (6.4), and votes
 /// that are asked for before a term begins (9.6). Each action is what a running server does.
 @KeyValueService
+@Replicated(Replacement.class)
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Goals {
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 
 /// How the leader's log becomes everybody's.
-interface Replication {
+public interface Replication {
 
     /// What a leader says to a server that needs the entries from this place on.
     private static FromLeader messageFrom(

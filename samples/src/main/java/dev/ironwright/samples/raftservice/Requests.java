@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// What a leader does for clients, and what clients do.
-interface Requests {
+public interface Requests {
 
     /// The members after this change, if it is one that can be.
     private static Optional<Set<HostId>> changed(Set<HostId> members, Command command, Local at) {

@@ -9,7 +9,7 @@ import dev.ironwright.samples.raftservice.RaftMessage.FromLeader;
 import java.util.Map;
 
 /// What is true at all times, whoever the members are.
-interface Safety {
+public interface Safety {
 
     /// At most one server leads a term: nobody else has spoken as its leader.
     record ElectionSafety(At<Server> leader, Packet<FromLeader> said) implements Invariant {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -105,6 +106,43 @@ public final class DiskJournal implements Journal {
                         ? Identity.read(disk, properties)
                         : begin(disk, new Identity(random.nextLong() | 1, properties));
         return new DiskJournal(disk, identity, properties, snapshotBytes, background);
+    }
+
+    /// Returns whether a directory holds a server's data, intact or not.
+    public static boolean exists(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return false;
+        }
+        try (var files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .anyMatch(name ->
+                            name.equals(Identity.FILE)
+                                    || name.equals(CommitMark.FILE)
+                                    || Recovery.isOurs(name));
+        }
+    }
+
+    /// Creates a data directory from a snapshot. No server starts on an incomplete one.
+    ///
+    /// @throws IOException if the directory holds data, is in use or cannot be written
+    public static void install(
+            Path folder, long incarnation, Map<String, String> properties, byte[] state)
+            throws IOException {
+        var identity = new Identity(incarnation, properties);
+        try (var journal =
+                new DiskJournal(
+                        FolderDisk.open(folder),
+                        identity,
+                        properties,
+                        SNAPSHOT_BYTES,
+                        Runnable::run)) {
+            if (exists(folder)) {
+                throw new IOException(folder + " contains data. Move it aside first.");
+            }
+            journal.writeSnapshot(1, state);
+            create(journal.disk, Recovery.name(Recovery.JOURNAL, 1), incarnation).close();
+            identity.write(journal.disk);
+        }
     }
 
     private static Identity begin(Disk disk, Identity identity) throws IOException {

@@ -126,8 +126,8 @@ public final class FolderDisk implements Disk {
         }
     }
 
-    /// Does nothing on Windows, where a directory cannot be opened.
-    private static void sync(Path folder) throws IOException {
+    /// Makes a directory's entries durable. Does nothing on Windows, which cannot open one.
+    public static void sync(Path folder) throws IOException {
         if (System.getProperty("os.name", "").startsWith("Windows")) {
             return;
         }

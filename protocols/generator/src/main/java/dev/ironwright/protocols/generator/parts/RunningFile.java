@@ -43,6 +43,7 @@ record RunningFile(
         members.add(acting());
         members.add(remembering());
         members.add(coding());
+        ReplicaViewText.of(this).ifPresent(members::add);
         return """
         /// Runs a [%s] as the model says: each packet goes to the actions that receive it.
         final class %s extends %s<%s, %s.%s> {

@@ -242,7 +242,11 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
 
     @Override
     public final Supplier<byte[]> state() {
-        var saved = saved();
+        return state(saved());
+    }
+
+    /// Encodes this host as if it had the given state.
+    protected final Supplier<byte[]> state(S saved) {
         long seed = choice.seed();
         long quiet = quietUntil;
         return () -> {

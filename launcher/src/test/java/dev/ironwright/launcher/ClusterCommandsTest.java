@@ -1,0 +1,219 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ironwright.runtime.Client;
+import dev.ironwright.runtime.HostCode;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+class ClusterCommandsTest {
+
+    @TempDir private Path folder;
+
+    private static HostCode code(Service service) {
+        return GeneratedSamples.code(service == Service.IRON_RSL ? "iron-rsl" : "raft-service");
+    }
+
+    private OperatedCluster start(HostCode code, int size, Map<String, String> parameters)
+            throws Exception {
+        var cluster = new OperatedCluster(folder, code, size, parameters);
+        cluster.start(IntStream.range(0, size).toArray());
+        cluster.awaitHealthy();
+        return cluster;
+    }
+
+    private static void assertContains(String expected, String text) {
+        assertTrue(text.contains(expected), text);
+    }
+
+    private static void assertRejected(String reason, OperatedCluster cluster, String... words) {
+        assertContains(reason, assertThrows(Exception.class, () -> cluster.run(words)).toString());
+    }
+
+    private static void assertCannotJoin(OperatedCluster cluster, int index) throws Exception {
+        cluster.start(index);
+        assertContains(
+                "replace command",
+                cluster.running.get(index).failure().get(2, TimeUnit.MINUTES).toString());
+        cluster.stop(index);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyDiskIsReplacedUnderLoad(Service service) throws Exception {
+        var code = code(service);
+        try (var cluster = start(code, 3, service.parameters(300));
+                var load = new RecordedLoad(service, code, cluster.configuration)) {
+            assertRejected("is running", cluster, "replace", "0");
+            int leader = cluster.leader();
+            for (int i = 0; i < 3; i++) {
+                int lost = (leader + i) % 3;
+                load.awaitProgress();
+                var old = cluster.loseDisk(lost);
+                if (i == 1) {
+                    assertCannotJoin(cluster, lost);
+                    assertRejected("contains data", cluster, "replace", cluster.name(lost));
+                    cluster.loseDisk(lost);
+                    cluster.run("replace", cluster.name(lost));
+                    cluster.loseDisk(lost);
+                    Files.move(old, cluster.directory(lost));
+                    assertCannotJoin(cluster, lost);
+                    cluster.loseDisk(lost);
+                }
+                cluster.run("replace", cluster.name(lost));
+                cluster.start(lost);
+                cluster.awaitHealthy();
+            }
+            load.awaitProgress();
+            load.verify();
+        }
+    }
+
+    @Test
+    void anEmptyMemberIsRejectedByAServerThatNeverMetIt() throws Exception {
+        try (var cluster = new OperatedCluster(folder, code(Service.IRON_RSL), 3, Map.of())) {
+            cluster.start(0, 1);
+            assertEquals("1", cluster.run("request", "x"));
+            cluster.loseDisk(1);
+            cluster.start(2);
+            assertEquals("2", cluster.run("request", "x"));
+            cluster.stop(0);
+            assertCannotJoin(cluster, 1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBackupOfAMajorityRestoresEveryServer(Service service) throws Exception {
+        var backup = folder.resolve("a backup").toString();
+        var large = "x".repeat(600_000);
+        try (var cluster = start(code(service), 3, service.parameters(300))) {
+            cluster.stop(2);
+            cluster.run("request", service.put("a", large));
+            cluster.run("request", service.put("b", large));
+            assertContains(cluster.name(2), cluster.run("backup", backup));
+            assertRejected("already exists", cluster, "backup", backup);
+            assertRejected("contains data", cluster, "restore", backup);
+            cluster.run("request", service.put("b", "later"));
+            cluster.loseDisk(1);
+            cluster.loseDisk(2);
+            assertRejected("needs all other servers", cluster, "replace", "1");
+            assertRejected("may lack acknowledged writes", cluster, "replace", "1", "2");
+            cluster.loseDisk(0);
+            cluster.run("restore", backup, "1");
+            cluster.run("restore", backup, "2");
+            cluster.start(1, 2);
+            assertTrue(large.equals(cluster.run("request", service.get("b"))));
+            assertCannotJoin(cluster, 0);
+        }
+    }
+
+    @Test
+    void backupsAreConsistentWhileShardsMove() throws Exception {
+        var code = GeneratedSamples.code("iron-kv");
+        try (var cluster = start(code, 2, Map.of());
+                var threads = Executors.newCachedThreadPool()) {
+            cluster.run("request", "5=7");
+            var done = new AtomicBoolean();
+            var mover =
+                    threads.submit(() -> {
+                        try (var client = Client.connect(code, cluster.configuration)) {
+                            for (int i = 1; !done.get(); i++) {
+                                client.ask(
+                                        ("move 0 50 host" + i % 2).getBytes(UTF_8),
+                                        OperatedCluster.PATIENCE);
+                            }
+                        }
+                        return true;
+                    });
+            try {
+                for (int i = 0; i < 5; i++) {
+                    cluster.run("backup", folder.resolve("backup" + i).toString());
+                }
+            } finally {
+                done.set(true);
+            }
+            mover.get();
+            cluster.stop(1);
+            assertRejected("incomplete", cluster, "backup", folder.resolve("partial").toString());
+            assertRejected("not replicated", cluster, "replace", "1");
+            assertRejected("membership", cluster, "add", "1");
+            for (int i = 0; i < 5; i++) {
+                cluster.loseDisk(0);
+                cluster.loseDisk(1);
+                cluster.run("restore", folder.resolve("backup" + i).toString());
+                cluster.start(0, 1);
+                cluster.awaitHealthy();
+                assertEquals("7", cluster.run("request", "5"));
+            }
+        }
+    }
+
+    @Test
+    void membersChangeAndTwoOfFiveAreReplaced() throws Exception {
+        var service = Service.RAFT_SERVICE;
+        try (var cluster = start(code(service), 5, service.parameters(300))) {
+            cluster.run("request", "put", "x", "1");
+            assertContains("non-voting", cluster.run("status"));
+            assertEquals(
+                    "Members: server0, server1, server2, server3", cluster.run("add", "server3"));
+            cluster.run("add", "4");
+            cluster.loseDisk(0);
+            cluster.loseDisk(1);
+            assertRejected("no reachable majority", cluster, "remove", "2");
+            assertRejected("unreachable", cluster, "add", "0");
+            cluster.run("replace", "0", "1");
+            cluster.start(0, 1);
+            cluster.awaitHealthy();
+            cluster.run("remove", "2");
+            cluster.run("remove", "3");
+            for (int i = 2; i < 5; i++) {
+                cluster.stop(i);
+            }
+            assertEquals("1", cluster.run("request", "get x"));
+        }
+    }
+
+    @Test
+    void theCommandLineAndMetricsReportOnACluster() throws Exception {
+        try (var cluster = start(code(Service.IRON_RSL), 3, Map.of())) {
+            var config = "--config=" + cluster.file;
+            assertEquals("1", Run.of("cluster", "iron-rsl", "request", "x", config).out().strip());
+            assertContains(
+                    "requestsPerSecond",
+                    cluster.run("bench", "x", "--for", "200ms", "--clients", "2"));
+            int port = cluster.running.get(cluster.leader()).statusPort().orElseThrow();
+            try (var in =
+                    URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+                var metrics = new String(in.readAllBytes(), UTF_8);
+                assertContains("\nironwright_is_leader 1\n", metrics);
+                assertContains("\nironwright_peer_up{peer=\"replica2\"} 1\n", metrics);
+                assertContains("\n# TYPE ironwright_syncs_total counter\n", metrics);
+            }
+            cluster.stop(2);
+            var status = Run.of("cluster", "iron-rsl", "status", config);
+            assertEquals(153, status.exit());
+            assertContains("unreachable", status.out());
+            assertEquals(151, Run.of("cluster", "iron-rsl", "replace", "9", config).exit());
+            assertRejected("takes FILE", cluster, "backup");
+            assertRejected("must be a time", cluster, "status", "--timeout", "soon");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.ironwright.runtime;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// The command line of [ClusterCommands]. Methods reject bad input with an
+/// [IllegalArgumentException].
+record ClusterArguments(String command, List<String> operands, Map<String, String> options) {
+
+    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
+    private static final int MOST_CLIENTS = 1024;
+
+    static ClusterArguments parse(List<String> words) {
+        var operands = new ArrayList<String>();
+        var options = new HashMap<String, String>();
+        for (var rest = words.iterator(); rest.hasNext(); ) {
+            var word = rest.next();
+            if (word.equals("--")) {
+                rest.forEachRemaining(operands::add);
+            } else if (word.startsWith("--")) {
+                var parts = word.split("=", 2);
+                require(
+                        ClusterCommands.OPTIONS.stream()
+                                .anyMatch(option -> option.name().equals(parts[0])),
+                        "unknown option " + parts[0]);
+                require(parts.length == 2 || rest.hasNext(), word + " needs a value");
+                options.put(parts[0], parts.length == 2 ? parts[1] : rest.next());
+            } else {
+                operands.add(word);
+            }
+        }
+        require(!operands.isEmpty(), "the command is missing");
+        var command = operands.removeFirst();
+        var syntax =
+                ClusterCommands.COMMANDS.stream()
+                        .filter(each -> each.name().equals(command))
+                        .findFirst();
+        require(syntax.isPresent(), "unknown command " + command);
+        var expected = syntax.orElseThrow().arguments();
+        int least = expected.isEmpty() ? 0 : 1;
+        require(
+                operands.size() == least || (operands.size() > least && expected.contains("...")),
+                "%s takes %s".formatted(command, least == 0 ? "no arguments" : expected));
+        require(
+                command.equals("bench")
+                        || !(options.containsKey("--for") || options.containsKey("--clients")),
+                "--for and --clients apply to bench only");
+        require(
+                options.getOrDefault("--format", "text").matches("text|json"),
+                "--format must be text or json");
+        return new ClusterArguments(command, operands, options);
+    }
+
+    Path config() {
+        return Path.of(options.getOrDefault("--config", "cluster.conf"));
+    }
+
+    boolean json() {
+        return "json".equals(options.get("--format"));
+    }
+
+    int clients() {
+        var text = options.getOrDefault("--clients", "1");
+        require(
+                text.matches("[1-9]\\d{0,3}") && Integer.parseInt(text) <= MOST_CLIENTS,
+                "--clients must be a number from 1 to " + MOST_CLIENTS);
+        return Integer.parseInt(text);
+    }
+
+    Duration time(String option, String fallback) {
+        var time = TIME.matcher(options.getOrDefault(option, fallback));
+        require(time.matches(), option + " must be a time such as 500ms, 10s, 5m or 1h");
+        long amount = Long.parseLong(time.group(1));
+        return switch (time.group(2)) {
+            case "ms" -> Duration.ofMillis(amount);
+            case "s" -> Duration.ofSeconds(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            default -> Duration.ofHours(amount);
+        };
+    }
+
+    /// Reads the operands from this index on as names or indexes of servers.
+    List<HostName> servers(int from, List<HostName> all) {
+        return operands.stream().skip(from).map(word -> server(word, all)).distinct().toList();
+    }
+
+    private static HostName server(String word, List<HostName> all) {
+        return all.stream()
+                .filter(server ->
+                        word.equals(server.toString())
+                                || word.equals(String.valueOf(all.indexOf(server))))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "unknown server %s. The configuration lists %s."
+                                        .formatted(word, all)));
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem + ". See --help.");
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.ironwright.runtime;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What operators can learn from a host whose model is marked `@Replicated`.
+public interface ReplicaView {
+
+    /// Returns whether the host considers itself the leader.
+    boolean isLeader();
+
+    /// Returns the voting members as this host knows them, or an empty list if they are fixed.
+    default List<HostName> members() {
+        return List.of();
+    }
+
+    /// Computes the state with which this new host can replace one that lost its disk.
+    ///
+    /// @param survivors the other servers, all at the same moment
+    /// @return a [Host#state], or empty if the survivors may lack acknowledged writes
+    Optional<byte[]> rebuild(Map<HostName, ReplicaView> survivors);
+}

@@ -1,0 +1,25 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Marks a protocol whose first role replicates its data, so that its servers can report their
+/// leader and replace a member that lost its disk.
+///
+/// The named class declares these static methods, where `S` is the state of that role:
+///
+/// - `boolean isLeader(S state)`
+/// - `Optional<S> rebuild(S initial, Map<HostId, S> survivors, Local at)` returns the state of a
+///   replacement, or empty if none is safe. The survivors' states are from one moment, after which
+///   they receive nothing that the lost server sent.
+/// - `Set<HostId> members(S state)`, only if the requests `add INDEX` and `remove INDEX` change the
+///   voting members and return `done`
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Replicated {
+
+    /// The top-level class of the model that declares the methods.
+    Class<?> value();
+}

@@ -1,0 +1,110 @@
+package dev.ironwright.samples.ironrsl;
+
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Reports a replica's role to operators, and rebuilds a replica that lost its disk. This is an
+/// addition to IronFleet's protocol.
+public final class Replacement {
+
+    private Replacement() {}
+
+    static boolean isLeader(Replica replica) {
+        return replica.proposer().currentState() == Proposer.Phase.PHASE_2;
+    }
+
+    /// Returns a replica that honours every promise and vote that a survivor may have counted, and
+    /// that never leads an earlier ballot again.
+    public static Optional<Replica> rebuild(
+            Replica initial, Map<HostId, Replica> survivors, Local at) {
+        var executor = initial.executor();
+        var view = initial.election().currentView();
+        var promised = initial.acceptor().maxBal();
+        long truncated = 0;
+        for (var survivor : survivors.values()) {
+            if (survivor.executor().opsComplete() > executor.opsComplete()) {
+                executor = survivor.executor();
+            }
+            view = Ballot.later(view, survivor.election().currentView());
+            promised = Ballot.later(promised, survivor.acceptor().maxBal());
+            promised = Ballot.later(promised, survivor.proposer().maxBallotISent1a());
+            truncated = Math.max(truncated, survivor.acceptor().logTruncationPoint());
+        }
+        if (2 * survivors.size() <= at.role().size() || truncated > executor.opsComplete()) {
+            return Optional.empty();
+        }
+        var votes = Persistent.from(truncated, newestVotes(survivors));
+        return Optional.of(
+                initial.with(executor)
+                        .with(
+                                new Acceptor(
+                                        promised,
+                                        votes,
+                                        initial.acceptor().lastCheckpointedOperation(),
+                                        truncated))
+                        .with(
+                                mergedLearner(survivors)
+                                        .forgetOperationsBefore(executor.opsComplete()))
+                        .with(idleProposer(initial, promised, Ballot.later(view, promised))));
+    }
+
+    /// A learner may hold the lost replica's vote for a batch that no survivor has voted for yet.
+    private static Map<Long, Vote> newestVotes(Map<HostId, Replica> survivors) {
+        var votes = new TreeMap<Long, Vote>();
+        for (var survivor : survivors.values()) {
+            survivor.acceptor().votes().forEach((opn, vote) -> keepNewer(votes, opn, vote));
+            for (var heard : survivor.learner().unexecutedLearnerState().entrySet()) {
+                var batch = heard.getValue().candidateLearnedValue();
+                keepNewer(
+                        votes, heard.getKey(), new Vote(survivor.learner().maxBallotSeen(), batch));
+            }
+        }
+        return votes;
+    }
+
+    private static void keepNewer(Map<Long, Vote> votes, long opn, Vote vote) {
+        votes.merge(opn, vote, (a, b) -> a.maxValueBal().isBefore(b.maxValueBal()) ? b : a);
+    }
+
+    /// Votes are not sent again, so the replacement needs those for undecided slots.
+    private static Learner mergedLearner(Map<HostId, Replica> survivors) {
+        var learner = Learner.initial();
+        for (var survivor : survivors.values()) {
+            var ballot = survivor.learner().maxBallotSeen();
+            if (ballot.isBefore(learner.maxBallotSeen())) continue;
+            for (var heard : survivor.learner().unexecutedLearnerState().entrySet()) {
+                var vote =
+                        new Message2b(
+                                ballot, heard.getKey(), heard.getValue().candidateLearnedValue());
+                for (var sender : heard.getValue().received2bMessageSenders()) {
+                    learner = learner.hearing(sender, vote);
+                }
+            }
+        }
+        return learner;
+    }
+
+    /// Treats all of its own ballots up to the promised one as used.
+    private static Proposer idleProposer(Replica initial, Ballot promised, Ballot view) {
+        long seqno = promised.seqno() - (promised.proposerId() < initial.index() ? 1 : 0);
+        var election =
+                new Election(
+                        view, Set.of(), 0, initial.election().epochLength(), List.of(), List.of());
+        return new Proposer(
+                Proposer.Phase.NOT_LEADER,
+                List.of(),
+                new Ballot(Math.max(0, seqno), initial.index()),
+                0,
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                election);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.ironwright.samples.raftservice;
+
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Local;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reports a server's role to operators, and rebuilds a server that lost its disk.
+public final class Replacement {
+
+    private Replacement() {}
+
+    static boolean isLeader(Server server) {
+        return server.leads();
+    }
+
+    static Set<HostId> members(Server server) {
+        return server.log().configuration().members();
+    }
+
+    /// Returns a follower with the most up-to-date log and the highest term. The lost server may have
+    /// voted in that term, so its vote counts as cast.
+    public static Optional<Server> rebuild(
+            Server initial, Map<HostId, Server> survivors, Local at) {
+        var donor = initial;
+        long term = 0;
+        for (var survivor : survivors.values()) {
+            term = Math.max(term, survivor.term());
+            if (survivor.log().isNewerThan(donor.log().last(), donor.log().lastTerm())) {
+                donor = survivor;
+            }
+        }
+        if (!donor.log().configuration().isMajority(survivors.keySet())) return Optional.empty();
+        return Optional.of(
+                initial.hearing(term).votingFor(at.self()).with(donor.log()).with(donor.store()));
+    }
+}
