@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.hash.Hashing;
+
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.ClusterConfiguration;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -167,6 +170,25 @@ class ServerRecoveryTest {
             assertFalse(Files.exists(force));
             cluster.kill();
             cluster.start(free, CUSTOM);
+        }
+    }
+
+    @Test
+    void releasedJournalsReplayInHashOrder() throws IOException {
+        var source =
+                TILL.replace(
+                        "- 0", "+ new HashMap<>(Map.of(16, 0, 1, 5)).values().iterator().next()");
+        // ConcurrentHashMap is not rewritten, so it iterates as HashMap did in the release.
+        var released = app(source.replace("HashMap", "java.util.concurrent.ConcurrentHashMap"));
+        try (var cluster = till(released, 1)) {
+            cluster.kill();
+            var identity = folder.resolve("replica0/identity");
+            var text = Files.readString(identity).replaceAll("(?m)^(code =|crc32c) .*\\n?", "");
+            var checksum = Hashing.crc32c().hashString(text, StandardCharsets.UTF_8).asInt();
+            Files.writeString(identity, text + "crc32c %08x\n".formatted(checksum));
+            cluster.start(app(source), CUSTOM);
+            assertEquals("100", cluster.ask("balance"));
+            assertEquals("105", cluster.ask("0"));
         }
     }
 

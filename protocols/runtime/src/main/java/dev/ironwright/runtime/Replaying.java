@@ -14,6 +14,7 @@ final class Replaying implements Journal.Replay {
     private final DurableHost durable;
     private HostSetup setup;
     private Upgrade upgrade;
+    private Optional<ScopedValue<Boolean>> hashOrder = Optional.empty();
 
     Replaying(DurableHost durable, HostSetup setup) {
         this.durable = durable;
@@ -26,9 +27,10 @@ final class Replaying implements Journal.Replay {
             throws IOException {
         upgrade = new Upgrade(setup, stored, wanted, forced);
         upgrade.check();
+        hashOrder = upgrade.hashOrder();
         if (!stored.equals(wanted)) {
             setup = upgrade.previous();
-            durable.reset(setup);
+            inStoredOrder(() -> durable.reset(setup));
         }
     }
 
@@ -46,14 +48,34 @@ final class Replaying implements Journal.Replay {
 
     @Override
     public void snapshot(byte[] state) throws IOException {
-        HostState.read(state, durable, setup);
+        inStoredOrder(() -> HostState.read(state, durable, setup));
         durable.log().begin(durable.time);
     }
 
     @Override
     public void changes(ByteBuffer changes) throws IOException {
         upgrade.checkReplay();
-        var in = new ByteReader(changes);
+        inStoredOrder(() -> replay(new ByteReader(changes)));
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    /// Runs model code with the collection order under which the journal was written.
+    private void inStoredOrder(Action action) throws IOException {
+        if (hashOrder.isEmpty()) {
+            action.run();
+            return;
+        }
+        ScopedValue.where(hashOrder.get(), true)
+                .call(() -> {
+                    action.run();
+                    return true;
+                });
+    }
+
+    private void replay(ByteReader in) throws IOException {
         while (in.hasMore()) {
             repeat(Change.of(in.read()), in);
             // It acts when it did so before, and at no other time.

@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -63,6 +64,26 @@ record Upgrade(
             throw new IOException(
                     "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade."
                             .formatted(wanted.get(CODE), stored.get(CODE), setup.self()));
+        }
+    }
+
+    /// Returns the flag that makes generated hash collections iterate in hash order, if the journal
+    /// was written by a release without code digests, which used that order.
+    @SuppressWarnings("unchecked")
+    Optional<ScopedValue<Boolean>> hashOrder() {
+        if (stored.isEmpty() || stored.containsKey(CODE)) {
+            return Optional.empty();
+        }
+        var generated = setup.code().getClass();
+        try {
+            var order =
+                    Class.forName(
+                            generated.getPackageName() + ".runtime.ValueOrder",
+                            true,
+                            generated.getClassLoader());
+            return Optional.of((ScopedValue<Boolean>) order.getField("HASH_ORDER").get(null));
+        } catch (ReflectiveOperationException _) {
+            return Optional.empty(); // The model uses no hash collections.
         }
     }
 

@@ -14,6 +14,7 @@ final class SortingIterator<E> implements Iterator<E> {
 
     private final Collection<E> source;
     private final List<E> elements;
+    private final boolean sorts = !ValueOrder.HASH_ORDER.isBound();
     private int next;
     private int removed;
     private boolean canRemove;
@@ -36,13 +37,13 @@ final class SortingIterator<E> implements Iterator<E> {
         if (source.size() + removed != elements.size()) {
             throw new ConcurrentModificationException();
         }
-        if (next == 0) {
+        if (sorts && next == 0) {
             for (int i = 1; i < elements.size(); i++) {
                 if (ValueOrder.compare(elements.get(i), elements.getFirst()) < 0) {
                     Collections.swap(elements, 0, i);
                 }
             }
-        } else if (next == 1) {
+        } else if (sorts && next == 1) {
             elements.subList(1, elements.size()).sort(ValueOrder::compare);
         }
         canRemove = true;

@@ -83,12 +83,16 @@ public class StableHashSet<E> extends HashSet<E> {
 
     @Override
     public Object[] toArray() {
-        return ValueOrder.sorted(inHashOrder()).toArray();
+        return inIterationOrder().toArray();
     }
 
     @Override
     public <T> T[] toArray(T[] array) {
-        return ValueOrder.sorted(inHashOrder()).toArray(array);
+        return inIterationOrder().toArray(array);
+    }
+
+    private Collection<E> inIterationOrder() {
+        return ValueOrder.HASH_ORDER.isBound() ? inHashOrder() : ValueOrder.sorted(inHashOrder());
     }
 
     @Override

@@ -17,6 +17,9 @@ import java.util.Spliterator;
 /// Numbers, strings and enums have their natural order. Records and collections are compared
 /// lexicographically. Values of different types are ordered by the simple name of the type.
 public final class ValueOrder {
+    /// Bound while a server replays a journal from a release that iterated in hash order. The
+    /// runtime finds this field by name.
+    public static final ScopedValue<Boolean> HASH_ORDER = ScopedValue.newInstance();
 
     private static final ClassValue<List<Field>> FIELDS =
             new ClassValue<>() {
