@@ -134,7 +134,7 @@ class CheckTest {
         assertEquals(12, run.exit());
         var trace =
                 """
-                A shortest way there, 3 states:
+                Shortest counterexample (3 states):
                    1  start
                         host0         held=true  epoch=1
                         host1, host2  held=false  epoch=0
@@ -157,7 +157,7 @@ class CheckTest {
     void explainsAtADeadlockWhyNothingIsEnabled() {
         var run = Run.of("check", "philosophers");
         assertEquals(11, run.exit());
-        assertTrue(run.out().contains("There, nothing is enabled:"), run.out());
+        assertTrue(run.out().contains("Why each action is disabled"), run.out());
         assertTrue(run.out().contains("Take1 of philosopher0…4: has a fork"), run.out());
     }
 
@@ -200,7 +200,10 @@ class CheckTest {
         var run = Run.of("check", "lock", "--coverage");
         assertAll(
                 () -> assertTrue(run.out().contains("does not hold the lock"), run.out()),
-                () -> assertTrue(run.out().contains("MutualExclusion was asked of"), run.out()));
+                () ->
+                        assertTrue(
+                                run.out().contains("MutualExclusion was evaluated for"),
+                                run.out()));
         var json = Run.of("check", "lock", "--coverage", "--format", "json").json();
         assertEquals(2, json.getAsJsonObject("coverage").getAsJsonArray("actions").size());
     }
@@ -322,7 +325,7 @@ class CheckTest {
         assertTrue(
                 run.out().contains("Warning: Go was never enabled, most often because: is idle."),
                 run.out());
-        assertTrue(run.verdict().contains("the model claims nothing of them"), run.out());
+        assertTrue(run.verdict().contains("the model has no claims to check"), run.out());
     }
 
     @Test
@@ -336,7 +339,7 @@ class CheckTest {
     @Test
     void whatASearchDidNotComeToIsNamed() {
         var cut = Run.of("check", "lock", "--set", "fair=true", "--max-states", "5");
-        assertTrue(cut.out().contains("ended before: EveryHostGetsTheLock"), cut.out());
+        assertTrue(cut.out().contains("ended early: EveryHostGetsTheLock"), cut.out());
         var stuck = Run.of("check", "philosophers", "--set", "fair=WEAK", "--format", "json");
         assertEquals("[\"EverybodyEats\"]", stuck.json().get("undecided").toString());
     }

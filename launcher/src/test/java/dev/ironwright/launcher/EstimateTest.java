@@ -22,11 +22,11 @@ class EstimateTest {
     void itSaysWhatMultipliesThemAndWhatNoClaimMentions() {
         var run = Run.of("estimate", "two-phase-commit", "--set", "resourceManagers=5");
         assertEquals(0, run.exit(), run.err());
-        assertTrue(run.out().contains("again: ./ironwright estimate two-phase-commit --set"));
+        assertTrue(run.out().contains("rerun: ./ironwright estimate two-phase-commit --set"));
         assertTrue(run.out().matches("(?s).*\\d+\\.\\d  ResourceManager.stage\n.*"), run.out());
-        assertTrue(run.out().contains("resourceManagers: from 4 to 5 multiplies them by"));
-        assertTrue(run.out().contains("no claim mentions: Abort packets, Commit packets"));
-        assertTrue(run.verdict().startsWith("All found: 8,832 states"), run.out());
+        assertTrue(run.out().contains("resourceManagers: from 4 to 5 multiplies the states by"));
+        assertTrue(run.out().contains("no claim mentions: Abort packets · Commit packets"));
+        assertTrue(run.verdict().startsWith("Fully explored: 8,832 states"), run.out());
     }
 
     @Test
@@ -41,7 +41,8 @@ class EstimateTest {
         assertTrue(json.getAsJsonArray("unmentioned").toString().contains("Bounds.fair"));
     }
 
-    /// Every advice is followed to the letter: the check accepts it, and finds as many states as it says.
+    /// Every advice is followed to the letter: the check accepts it, and finds as many states
+    /// as it says.
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -48,7 +48,7 @@ class FailuresTest {
                         .map(part -> part.get("name").getAsString() + ": " + answer(part))
                         .toList());
         var text = Run.of("check", "lock:forgets-the-epoch", "--workers", "1").out();
-        assertTrue(text.contains("false:   the holder knows the epoch"), text);
+        assertTrue(text.contains("false: the holder knows the epoch"), text);
     }
 
     private static String answer(JsonObject part) {
@@ -61,7 +61,7 @@ class FailuresTest {
         assertEquals("host1", tuple.getAsJsonObject("witness").get("source").getAsString());
         assertFalse(tuple.has("candidates"));
         var text = Run.of("check", "lock:wrong-witness", "--workers", "1").out();
-        assertTrue(text.contains("the wrong witness: it found none, but host1→host2"), text);
+        assertTrue(text.contains("Wrong witness: the claim chose none, but host1→host2"), text);
     }
 
     @Test
@@ -70,8 +70,8 @@ class FailuresTest {
         assertEquals(1, tuple.get("candidates").getAsLong());
         assertFalse(tuple.has("witness"));
         var text = Run.of("check", "lock:announces-the-next", "--workers", "1").out();
-        assertTrue(text.contains("LockedWasTransferred is false of 1 tuple"), text);
-        assertTrue(text.contains("no witness"), text);
+        assertTrue(text.contains("LockedWasTransferred is false for 1 tuple"), text);
+        assertTrue(text.contains("No witness"), text);
     }
 
     /// All three pairs of hosts are wrong at once, each way round.
@@ -121,6 +121,6 @@ class FailuresTest {
                         .toList()
                         .toString());
         var text = Run.of("check", file.toString(), "--workers", "1").out();
-        assertTrue(text.contains("Differ is false of 6 tuples"), text);
+        assertTrue(text.contains("Differ is false for 6 tuples"), text);
     }
 }

@@ -22,8 +22,8 @@ class GenerateTest {
         var out = folder.resolve("lock-service");
         var run = Run.of("generate", "lock", "--out", out.toString(), "--set", "lastEpoch=4");
         assertEquals(0, run.exit(), run.out() + run.err());
-        assertTrue(run.verdict().startsWith("Same answers: all "), run.out());
-        assertTrue(run.verdict().contains(" cells, 3 starts and "), run.out());
+        assertTrue(run.verdict().startsWith("Code matches: all "), run.out());
+        assertTrue(run.verdict().contains(" host steps, 3 initial host states and "), run.out());
         assertTrue(Files.exists(out.resolve("pom.xml")));
         assertTrue(Files.exists(out.resolve("README.md")));
     }

@@ -81,8 +81,9 @@ class InductTest {
         var run = induct("--invariant", "MutualExclusion");
         assertEquals(16, run.exit(), run.err());
         assertTrue(
-                run.out().contains("Accept breaks MutualExclusion, from a state unre"), run.out());
-        assertTrue(run.out().contains("of this matters:"), run.out());
+                run.out().contains("Accept breaks MutualExclusion, from an unreachable"),
+                run.out());
+        assertTrue(run.out().contains("Relevant parts of the state:"), run.out());
         assertTrue(run.verdict().startsWith("not inductive"), run.out());
     }
 
@@ -108,11 +109,12 @@ class InductTest {
         assertEquals("unknown", run.json().get("verdict").getAsString());
         var text = induct(proof("--max-time", "1ms", "--expect", "unknown"));
         assertEquals(0, text.exit(), text.out() + text.err());
-        assertTrue(text.out().contains("not yet known: the time limit was reached"), text.out());
+        assertTrue(text.out().contains("Warning: the time limit was reached"), text.out());
         assertEquals(19, induct(proof("--max-time", "1ms", "--expect", "inductive")).exit());
     }
 
-    /// The protocol of the language guide counts what lies in an inbox, and says of it what a majority
+    /// The protocol of the language guide counts what lies in an inbox, and says of it what a
+    /// majority
     /// is.
     private Run ballot(String line, String instead, String... invariants) throws IOException {
         var guide = Files.readString(Path.of("../docs/language.md"));

@@ -48,7 +48,7 @@ class MutateTest {
         assertTrue(run.out().contains("Survived:"), run.out());
         assertTrue(run.out().contains("- return to(new Host(true)).send("), run.out());
         assertTrue(run.out().contains("+ return to(new Host(true));"), run.out());
-        assertTrue(run.verdict().startsWith("Score: 0 of 1 mutant was killed, 0 %"), run.out());
+        assertTrue(run.verdict().startsWith("Score: 0 of 1 mutant killed (0%)"), run.out());
     }
 
     @Test
@@ -144,8 +144,9 @@ class MutateTest {
         assertEquals(1, run.json().get("stopped").getAsInt());
         assertEquals(0, run.json().get("score").getAsDouble());
         var text = mutate(counter, "--kind", "guard", "--max-states", "30");
-        assertTrue(text.out().contains("Not killed, since a limit came first:"), text.out());
-        assertTrue(text.verdict().contains("1 met a limit (--max-states 30)"), text.out());
+        assertTrue(
+                text.out().contains("Undecided, because the check reached a limit:"), text.out());
+        assertTrue(text.verdict().contains("1 reached a limit (--max-states 30)"), text.out());
     }
 
     @Test

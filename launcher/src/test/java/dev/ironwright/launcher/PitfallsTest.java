@@ -9,10 +9,11 @@ import com.google.common.io.Resources;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.Liveness;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.PortableInstance;
+import dev.ironwright.workbench.run.Banner;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,11 +65,12 @@ class PitfallsTest {
     }
 
     /// The window's summary of a model that was reloaded as on a cluster.
-    private static RunSummary summary(String model) {
-        var local = Loader.load(model).model().within(Map.of(), Optional.empty());
+    private static Banner summary(String model) {
+        var loaded = Loader.load(model);
+        var local = loaded.model().within(Map.of(), Optional.empty());
         var remote = PortableInstance.of(local).instance();
         var found = Liveness.check(remote, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
-        return RunSummary.of("model", Optional.empty(), found.report());
+        return Banner.of("model", new CheckDocument(found, loaded.sources(), false).summary());
     }
 
     @Test
@@ -175,7 +177,7 @@ class PitfallsTest {
     @Test
     void combinesRepeatedFaults() throws IOException {
         check(model("Twice"), "violated", "Twice.java:16: a second .faults");
-        assertTrue(summary(model("Twice")).detail().contains("a second .faults"));
+        assertTrue(summary(model("Twice")).warnings().contains("a second .faults"));
         var second = ".faults(new Faults().drops";
         var replaced = check(model("Twice", second, ".withoutFaults()" + second), "holds");
         assertFalse(replaced.contains("a second"));
@@ -198,7 +200,7 @@ class PitfallsTest {
     @Test
     void warnsOnlyWhenACopyWasHidden() throws IOException {
         check(model("Window"), "holds", "OneUnderWay saw equal packets");
-        assertTrue(summary(model("Window")).detail().contains("equal packets"));
+        assertTrue(summary(model("Window")).warnings().contains("equal packets"));
         assertFalse(check(model("Window", "== 3", "== 1"), "holds").contains("saw equal"));
     }
 
@@ -245,6 +247,6 @@ class PitfallsTest {
     @Test
     void aClientMayAbandonAnOperation() throws IOException {
         check(model("GivesUp"), "holds");
-        check(model("GivesUp", "n : s.value", "n : 0"), "violated", "No order explains");
+        check(model("GivesUp", "n : s.value", "n : 0"), "violated", "No sequential order explains");
     }
 }

@@ -50,7 +50,7 @@ class SimulateTest {
         var run = Run.of("simulate", "two-phase-commit", "--walks", "20");
         assertEquals(78, run.exit(), run.err());
         assertTrue(run.out().contains("20 walks"), run.out());
-        assertTrue(run.out().contains("which is no proof"), run.out());
+        assertTrue(run.out().contains("This is not a proof"), run.out());
         assertTrue(run.out().contains("--seed "), run.out());
     }
 
@@ -59,7 +59,7 @@ class SimulateTest {
         var run = Run.of("simulate", "lock", "--set", "fair=true", "--seed", "1");
         assertEquals(78, run.exit(), run.err());
         var said = run.out().replaceAll("\\s+", " ");
-        assertTrue(said.contains("The walks say nothing of EveryHostGetsTheLock."), said);
+        assertTrue(said.contains("the simulation did not decide EveryHostGetsTheLock."), said);
         var json =
                 Run.of("simulate", "lock", "--set", "fair=true", "--walks", "1", "--format", "json")
                         .json();
@@ -73,7 +73,7 @@ class SimulateTest {
                         "fair=true",
                         "--property",
                         "EveryHostGetsTheLock");
-        assertTrue(alone.out().contains("No claim was asked in 100 random walks"), alone.out());
+        assertTrue(alone.out().contains("No claim was checked in 100 random walks"), alone.out());
     }
 
     @Test

@@ -39,7 +39,8 @@ class TraceTest {
         assertEquals(0, run.exit(), run.err());
         assertTrue(
                 run.out().contains("   3  host1  Accept  received Transfer[epoch=2]"), run.out());
-        assertTrue(run.out().contains("Accepted: lock:keeps-the-lock can do this, 2 steps."));
+        assertTrue(
+                run.out().contains("Accepted: lock:keeps-the-lock allows this trace of 2 steps."));
         assertTrue(run.out().contains("HolderIsLast"), run.out());
     }
 
@@ -57,8 +58,8 @@ class TraceTest {
             textBlock =
                     """
                     "action":"Accept"      | "action":"Grant"     | Accept does
-                    "action":"Accept"      | "action":"Steal"     | host1 Steal does not lead there
-                    "index":0},"hosts":{"#map":[["host0",{"held":true | "index":0},"hosts":{"#map":[["host0",{"held":false | starts differently
+                    "action":"Accept"      | "action":"Steal"     | host1 Steal does not lead to this state
+                    "index":0},"hosts":{"#map":[["host0",{"held":true | "index":0},"hosts":{"#map":[["host0",{"held":false | has no such initial state
                     """)
     void saysWhyAChangedTraceIsRefused(String old, String changed, String why) throws IOException {
         var text = Files.readString(file);

@@ -1,11 +1,11 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.invariants.report.Mood;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.Outcome;
+import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.trace.DisplayedTrace;
 import dev.ironwright.workbench.trace.TraceViewModel;
@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The text of the banner where it is not about the last run: what came of the claims, or a trace
+/// The text of the banner where it is not about the last run: what came of the claims, or a
+/// trace
 /// that no run found.
 final class BannerText {
 
@@ -45,7 +46,7 @@ final class BannerText {
     }
 
     /// The words; empty where the run's own are the right ones.
-    ObjectBinding<Optional<RunSummary>> words() {
+    ObjectBinding<Optional<Banner>> words() {
         return Bindings.createObjectBinding(
                 this::say,
                 page,
@@ -57,7 +58,7 @@ final class BannerText {
                 opened);
     }
 
-    private Optional<RunSummary> say() {
+    private Optional<Banner> say() {
         if (run.stateProperty().get().running()) {
             return Optional.empty();
         }
@@ -80,15 +81,14 @@ final class BannerText {
                 .isEmpty();
     }
 
-    private static RunSummary of(DisplayedTrace displayed) {
+    private static Banner of(DisplayedTrace displayed) {
         var headline = displayed.subject().name() + " " + displayed.title();
         int steps = displayed.trace().length() - 1;
         return switch (displayed.ending()) {
-            case NEVER -> new RunSummary(Mood.BAD, headline, "It " + displayed.detail() + ".", "");
-            case REACHED ->
-                    new RunSummary(Mood.GOOD, headline + after(steps), "", displayed.detail());
+            case NEVER -> new Banner(Mood.BAD, headline, "It " + displayed.detail() + ".", "");
+            case REACHED -> new Banner(Mood.GOOD, headline + after(steps), "", displayed.detail());
             case VIOLATED, UNINDUCTIVE, DEADLOCKED, MISTAKEN, FARTHEST ->
-                    new RunSummary(Mood.BAD, headline + after(steps), "", displayed.detail());
+                    new Banner(Mood.BAD, headline + after(steps), "", displayed.detail());
         };
     }
 
@@ -96,20 +96,20 @@ final class BannerText {
         return " after " + count(steps, "step");
     }
 
-    private RunSummary of(List<ClaimRow> rows) {
+    private Banner of(List<ClaimRow> rows) {
         var doing = claims.doing().get();
         if (!doing.isEmpty()) {
-            return new RunSummary(Mood.WORKING, "Checking " + opened.getValue(), doing, "");
+            return new Banner(Mood.WORKING, "Checking " + opened.getValue(), doing, "");
         }
         if (rows.stream().allMatch(row -> row.finding().outcome() == Outcome.NOT_ASKED)) {
-            return new RunSummary(
+            return new Banner(
                     Mood.NEUTRAL,
                     "%s has %s".formatted(opened.getValue(), count(rows.size(), "claim")),
                     "Shift+F7 checks all of them, F7 the selected one alone.",
                     "");
         }
         var mood = claims.remarkProperty().get().isEmpty() ? mood(rows) : Mood.NEUTRAL;
-        return new RunSummary(mood, headline(rows), tally(rows), "");
+        return new Banner(mood, headline(rows), tally(rows), "");
     }
 
     private static Mood mood(List<ClaimRow> rows) {

@@ -1,7 +1,6 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.bounds.FormViewModel;
@@ -14,6 +13,7 @@ import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.questions.QuestionsViewModel;
+import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.run.Subject;
@@ -75,7 +75,7 @@ public final class WorkbenchViewModel {
     private final ClaimActions claiming;
     private final Samples samples;
     private final RunActions runs;
-    private final ObjectBinding<Optional<RunSummary>> situation;
+    private final ObjectBinding<Optional<Banner>> situation;
 
     public WorkbenchViewModel(
             Services services, Settings settings, Threads threads, NoticesViewModel notices) {
@@ -117,7 +117,7 @@ public final class WorkbenchViewModel {
                         this,
                         new ExplorationUpdate(explore, services.explore(), threads),
                         this::with);
-        samples = new Samples(services.sampling(), threads);
+        samples = new Samples(threads);
         runs = new RunActions(this, samples, this::with);
         situation = new BannerText(page, run, trace, claims, title).words();
         claiming =
@@ -202,7 +202,7 @@ public final class WorkbenchViewModel {
     }
 
     /// What is to be said of what the page shows, when that is not how the last run ended.
-    public ObjectBinding<Optional<RunSummary>> situation() {
+    public ObjectBinding<Optional<Banner>> situation() {
         return situation;
     }
 
@@ -231,7 +231,8 @@ public final class WorkbenchViewModel {
         return drawings;
     }
 
-    /// Opens a built-in protocol, a variant, a file, a folder, a jar or a stored trace. Asks first what
+    /// Opens a built-in protocol, a variant, a file, a folder, a jar or a stored trace. Asks
+    /// first what
     /// is to become of text that was not saved.
     public void open(String spec) {
         saving.leave(() -> {

@@ -87,18 +87,16 @@ class ClaimActionsTest {
                 new Services(
                         List::of,
                         real.opener(),
-                        (instance, plan, control, listener) -> {
+                        (request, control, listener) -> {
                             searches.add(
-                                    instance.model().claims().stream()
+                                    request.instance().model().claims().stream()
                                             .map(each -> each.name())
                                             .collect(Collectors.joining(" ")));
-                            return real.check().check(instance, plan, control, listener);
+                            return real.check().check(request, control, listener);
                         },
                         real.whyNot(),
                         real.coder(),
                         real.explore(),
-                        real.induct(),
-                        real.sampling(),
                         real.cluster());
         return new WorkbenchViewModel(
                 counting, Settings.inMemory(), Hands.atOnce(), new NoticesViewModel());

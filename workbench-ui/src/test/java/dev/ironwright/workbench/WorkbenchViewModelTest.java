@@ -39,12 +39,10 @@ class WorkbenchViewModelTest {
                     new Services(
                             () -> List.of(new LibraryEntry("lock", "", List.of())),
                             Loader::load,
-                            (_, _, _, _) -> Relays.decided(report),
+                            (_, _, _) -> Relays.decided(report),
                             (_, _) -> List.of(),
                             _ -> new Implementation(List.of(), Map.of()),
                             Services.real().explore(),
-                            Services.real().induct(),
-                            Services.real().sampling(),
                             Services.real().cluster()),
                     Settings.inMemory(),
                     hands.threads(),

@@ -6,8 +6,9 @@ import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.document.Counterexamples;
 import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.CounterexampleText;
+import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
@@ -47,9 +48,7 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
         var bounds = ModelWords.settings(ModelWords.bounds(report.instance()));
         lines.add(spec + (bounds.isEmpty() ? "" : "  " + bounds));
         lines.add("");
-        lines.addAll(
-                new CounterexampleText(report.instance(), loaded.sources(), AnsiStyle.NONE)
-                        .lines(report));
+        lines.addAll(DocumentText.PLAIN.lines(Counterexamples.of(report, loaded.sources())));
         lines.addAll(trace());
         return String.join("\n", lines).stripTrailing();
     }

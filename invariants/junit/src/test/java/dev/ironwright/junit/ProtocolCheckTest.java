@@ -112,7 +112,7 @@ class ProtocolCheckTest {
 
                 %s  hosts=2
 
-                A shortest way there, 6 states:
+                Shortest counterexample (6 states):
                    1  start
                         host0  holds=true
                         host1  holds=false

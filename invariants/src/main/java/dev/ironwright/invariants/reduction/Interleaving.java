@@ -48,7 +48,7 @@ public final class Interleaving {
         for (int i = 0; i < trace.transitions().size(); i++) {
             var refusal = refusal(trace.transitions().get(i).step(), network);
             if (refusal.isPresent()) {
-                return Optional.of("step %d: %s".formatted(i + 1, refusal.get()));
+                return Optional.of("step %d: %s".formatted(i + 2, refusal.get()));
             }
         }
         return Optional.empty();

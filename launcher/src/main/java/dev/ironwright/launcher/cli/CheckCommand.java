@@ -2,9 +2,12 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
@@ -145,10 +148,16 @@ final class CheckCommand implements Command {
         var from = StartState.of(run.given).map(it -> it.execution(instance));
         var plan = run.request.within(run.patience.left()).plan();
         var master = run.given.text(SearchOptions.CLUSTER);
-        var found =
-                from.map(it -> Search.after(it, instance, plan, console))
-                        .or(() -> master.map(it -> Search.on(it, instance, plan, console)))
-                        .orElseGet(() -> Search.of(instance, plan, console));
+        var temporal = ModelWords.temporal(instance.model());
+        if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
+            var option = from.isPresent() ? "--from" : "--cluster";
+            throw Failure.refused(
+                            "%s does not support liveness claims: %s"
+                                    .formatted(option, Words.list(temporal)),
+                            "Omit %s, or select other claims with --property.".formatted(option))
+                    .asException();
+        }
+        var found = Search.of(new ModelCheck(instance, plan, from, master), console);
         var asked = run.request.plan().withWorkers(found.report().plan().workers());
         return found.withReport(found.report().withPlan(asked));
     }

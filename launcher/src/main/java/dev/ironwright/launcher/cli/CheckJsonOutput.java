@@ -3,7 +3,9 @@ package dev.ironwright.launcher.cli;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.CheckJson;
@@ -12,7 +14,6 @@ import dev.ironwright.launcher.json.EdgeJson;
 import dev.ironwright.launcher.json.ErrorJson;
 import dev.ironwright.launcher.json.LivenessJson;
 import dev.ironwright.launcher.json.ObstacleJson;
-import dev.ironwright.launcher.text.CoverageText;
 
 import java.util.Optional;
 
@@ -44,8 +45,8 @@ record CheckJsonOutput(Console console, ParsedOptions given) implements CheckOut
         if (given.has("--coverage")) {
             json.add("coverage", CoverageJson.of(report));
         }
-        var coverage = new CoverageText(report, console.errInk());
-        console.note(coverage.warnings());
+        var document = new CheckDocument(found, ready.loaded().sources(), given.has("--from"));
+        console.note(new DocumentText(console.errInk()).sentences(document.summary().warnings()));
         note.ifPresent(console::note);
         console.say(json.toString());
     }

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
@@ -74,7 +75,7 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
             var report = found.report();
             var wrong = new LinkedHashMap<String, Report>();
             blame(report, wrong);
-            new Further(ready, report).reports().forEach(each -> blame(each, wrong));
+            CheckDocument.further(report).forEach(each -> blame(each, wrong));
             var all = new ArrayList<>(List.of(search(wrong)));
             for (var claim : report.instance().model().claims()) {
                 if (!claim.is(Constraint.class) && !claim.is(Final.class)) {

@@ -10,6 +10,7 @@ import dev.ironwright.invariants.conform.Logs;
 import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.conform.UnreadableLogException;
 import dev.ironwright.invariants.itf.ItfTrace;
+import dev.ironwright.invariants.report.Change;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Words;
@@ -223,18 +224,23 @@ final class ConformCommand implements Command {
         return lines;
     }
 
-    /// The state before them, which holds all that was ever sent, is shown only when it is the first.
+    /// The state before them, which holds all that was ever sent, is shown only when it is the
+    /// first.
     private static List<String> lastSteps(Trace trace, Ready ready, TraceText text) {
         var steps = trace.transitions();
         int first = Math.max(0, steps.size() - PRINTED);
         if (first == 0) {
             return text.lines(TraceTree.of(trace, ready.instance()));
         }
-        var start = new Trace(steps.get(first - 1).after(), List.of());
-        var last = new Trace(start.initial(), steps.subList(first, steps.size()));
-        int skipped = text.lines(TraceTree.of(start, ready.instance())).size();
-        var lines = text.lines(TraceTree.of(last, ready.instance()));
-        return lines.subList(skipped, lines.size());
+        var last = new Trace(steps.get(first - 1).after(), steps.subList(first, steps.size()));
+        var tree = TraceTree.of(last, ready.instance());
+        var lines = new ArrayList<String>();
+        for (int i = 0; i < tree.later().size(); i++) {
+            var step = tree.later().get(i);
+            lines.addAll(text.step(TraceTree.number(first + i + 1), step.event()));
+            lines.addAll(text.changes(Change.between(tree.before(i), step.after())));
+        }
+        return lines;
     }
 
     private static JsonObject json(

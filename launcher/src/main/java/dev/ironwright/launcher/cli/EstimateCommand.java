@@ -2,14 +2,12 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.advice.Advice;
-import dev.ironwright.invariants.advice.SizeReport;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
+import dev.ironwright.invariants.internal.estimate.Estimation;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
-import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.EstimateJson;
 import dev.ironwright.launcher.text.CheckText;
-import dev.ironwright.launcher.text.EstimateText;
 import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -22,8 +20,6 @@ import java.util.Optional;
 
 /// `estimate`: how many states there are, and what makes them many.
 final class EstimateCommand implements Command {
-
-    private static final Duration TIME = Duration.ofSeconds(10);
 
     @Override
     public CommandSpec spec() {
@@ -63,7 +59,7 @@ final class EstimateCommand implements Command {
                 asked.withMaxTime(
                         options.has("--max-time")
                                 ? exploring(asked.maxTime(), limit.elapsed())
-                                : TIME);
+                                : asked.maxTime());
         if (options.format() == Format.TEXT) {
             var again =
                     new CommandLineBuilder("estimate")
@@ -77,29 +73,25 @@ final class EstimateCommand implements Command {
             console.say("");
         }
         var control = new Control();
-        Interruption.onFirst(control::stop);
-        var line = new ProgressLine(console, System::nanoTime);
-        var progress = new ProgressText(line);
-        SizeReport size;
-        Optional<SizeReport.Applied> applied;
+        var request = new Estimation(ready.instance(), plan, options.has("--apply"));
+        Estimation.Result result;
         try {
-            size = SizeReport.of(ready.instance(), plan, control, progress);
-            applied =
-                    options.has("--apply") && !control.stopped()
-                            ? size.apply(ready.instance(), plan, control, progress)
-                            : Optional.empty();
+            result =
+                    Search.run(
+                            console, control, line -> request.run(control, new ProgressText(line)));
         } catch (MistakeException e) {
             throw Failure.mistaken(e, ready.loaded().sources()).asException();
-        } finally {
-            line.done();
         }
+        var size = result.size();
+        var applied = result.applied();
         var keep = applied.map(it -> keeping(it.advice(), choice, options.text("--network")));
         switch (options.format()) {
             case TEXT -> {
-                var text = new EstimateText(console.ink());
-                console.say(text.lines(size));
+                var text = new EstimateDocument(result);
+                console.say(text.full());
                 if (options.has("--apply")) {
-                    console.say(text.applied(size, applied, keep.orElse("")));
+                    console.say("");
+                    console.say(text.applied(keep.orElse("")));
                 }
             }
             default -> {
@@ -126,7 +118,8 @@ final class EstimateCommand implements Command {
                 .toString();
     }
 
-    /// What loading left of the time, but a fifth at least: without a look at states there is no estimate.
+    /// What loading left of the time, but a fifth at least: without a look at states there is
+    /// no estimate.
     private static Duration exploring(Duration most, Duration loading) {
         var left = most.minus(loading);
         var least = most.dividedBy(5).plusMillis(1);

@@ -3,11 +3,9 @@ package dev.ironwright.launcher.cli;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
-import dev.ironwright.explorer.Edge;
-import dev.ironwright.explorer.Remarks;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ViolationJson;
@@ -15,37 +13,16 @@ import dev.ironwright.launcher.json.ViolationJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// What a search found that kept going after the first violation.
 record Further(Ready ready, Report report) {
 
-    /// Every finding after the first, each as if it were the only one.
-    List<Report> reports() {
-        var claims = new StateClaims(ready.instance());
-        return report.remarks().further().stream().map(verdict -> alone(verdict, claims)).toList();
-    }
-
-    private Report alone(Verdict verdict, StateClaims claims) {
-        var beyond =
-                verdict instanceof Verdict.Violated violated
-                        ? claims.leavingOut(violated.trace().last())
-                        : List.<String>of();
-        var cut =
-                verdict instanceof Verdict.Unreached
-                        ? report.remarks().edge().leftOut()
-                        : List.<Edge.LeftOut>of();
-        var edge = new Edge(cut, beyond, 0);
-        return report.withVerdict(verdict)
-                .withRemarks(new Remarks(OptionalInt.empty(), Optional.empty(), edge, List.of()));
-    }
-
     /// All that breaks, the first included, for programs; empty when the search ended with it.
     JsonArray json() {
         var json = new JsonArray();
         if (report.plan().keepsGoing()) {
-            Stream.concat(Stream.of(report), reports().stream())
+            Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
                     .filter(each -> each.verdict().counterexample().isPresent())
                     .map(each -> ViolationJson.of(each, ready.trace(each.verdict())))
                     .forEach(json::add);

@@ -1,25 +1,22 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.generate.Generation;
-import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.MistakeText;
-import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.CheckText;
-import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.launcher.text.ProgressText;
 
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/// `generate`: writes an implementation that was run on every cell that the exploration reached.
+/// `generate`: writes an implementation that was run on every cell that the exploration
+/// reached.
 final class GenerateCommand implements Command {
 
     @Override
@@ -57,7 +54,7 @@ final class GenerateCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) {
         var folder = options.text("--out").map(Path::of).orElseThrow(GenerateCommand::homeless);
         var choice = ModelChoice.of(options);
-        var plan = options.search().plan().withDeadlock(false);
+        var plan = options.search().plan();
         var again = again(choice, options);
         var ready = choice.load();
         var text = new CheckText(console.ink());
@@ -70,43 +67,21 @@ final class GenerateCommand implements Command {
                 new Generation(
                         ready.spec(),
                         ready.loaded(),
-                        ready.instance(),
+                        new ModelCheck(ready.instance(), plan),
                         choice.settings().keySet(),
                         options.number("--walks"),
                         output);
         var control = new Control();
         var result =
-                generation.run(
-                        instance -> {
-                            var report = Search.of(instance, plan, console, control).report();
-                            console.say(text.figures(report.census(), report.plan()));
-                            return report;
-                        },
-                        control);
+                Search.run(
+                        console, control, line -> generation.run(control, new ProgressText(line)));
+        console.say(result.document());
         return switch (result.status()) {
-            case WRITTEN -> print(result, ExitCode.OK, console);
-            case DIFFERENT -> print(result, ExitCode.DIFFERS, console);
-            case CANCELLED -> print(result, ExitCode.INTERRUPTED, console);
-            case MODEL_FAILED -> failed(result.mistake().orElseThrow(), ready, console);
+            case WRITTEN -> ExitCode.OK;
+            case DIFFERENT -> ExitCode.DIFFERS;
+            case CANCELLED -> ExitCode.INTERRUPTED;
+            case MODEL_FAILED -> ExitCode.STEP_FAILED;
         };
-    }
-
-    private static ExitCode print(GenerationResult result, ExitCode exit, Console console) {
-        for (var line : result.details()) {
-            console.say(LineWrapper.fold("  " + console.ink().sentence(line), "    "));
-        }
-        console.say("");
-        for (var line : result.conclusion()) {
-            console.say(LineWrapper.fold(console.ink().sentence(line), "  "));
-        }
-        return exit;
-    }
-
-    private static ExitCode failed(Mistake mistake, Ready ready, Console console) {
-        var sources = Optional.of(ready.loaded().sources());
-        console.say("");
-        console.say(new MistakeText(sources, console.ink()).lines(mistake));
-        return ExitCode.STEP_FAILED;
     }
 
     private static OptionException homeless() {

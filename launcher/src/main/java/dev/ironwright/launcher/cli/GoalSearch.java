@@ -7,6 +7,8 @@ import dev.ironwright.invariants.liveness.GoalObstacles;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.invariants.scenario.PathFinder;
@@ -17,7 +19,6 @@ import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.GoalJson;
 import dev.ironwright.launcher.json.ObstacleJson;
 import dev.ironwright.launcher.text.CheckText;
-import dev.ironwright.launcher.text.ObstacleText;
 import dev.ironwright.launcher.text.ProgressText;
 
 import java.util.List;
@@ -47,10 +48,10 @@ record GoalSearch(CheckRequest request, Ready ready, ParsedOptions given) {
         var farthest = obstacles.stream().findFirst().map(ready::way);
         var written = request.trace().write(trace.or(() -> farthest), console);
         if (text) {
-            for (var obstacle : obstacles) {
-                told.say(new ObstacleText(ready.instance(), told.ink()).lines(obstacle));
-                told.say("");
-            }
+            var out = new DocumentBuilder();
+            obstacles.forEach(
+                    new Counterexamples(ready.instance(), ready.loaded().sources(), out)::obstacle);
+            told.say(out.build());
             tell(goal, way, told);
             written.note().ifPresent(told::say);
         } else {

@@ -1,14 +1,14 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
-import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.InductionJson;
-import dev.ironwright.launcher.text.InductionText;
+import dev.ironwright.launcher.text.CheckText;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -67,19 +67,25 @@ final class InductCommand implements Command {
         boolean json = options.format() == Format.JSON;
         var ready = limit.wait("loading", () -> request.choice().load());
         if (ready.isEmpty()) {
-            var why = InductionText.unloaded(control.stopped());
+            var why =
+                    control.stopped()
+                            ? "the check was interrupted before the model was loaded"
+                            : "the time limit was reached before the model was loaded."
+                                    + " Increase --max-time";
             var spec = request.choice().spec();
             console.say(
                     json
                             ? List.of(InductionJson.of(spec, why, limit.elapsed()).toString())
-                            : new InductionText(console.ink()).lines(why));
+                            : new DocumentText(console.ink())
+                                    .lines(InductionDocument.undecided(why)));
             return ending(request, "unknown", Set.of(), control.stopped(), console);
         }
         var report = decide(request, ready.get(), limit, control, console);
         console.say(
                 json
                         ? List.of(InductionJson.of(ready.get().spec(), report).toString())
-                        : new InductionText(console.ink()).lines(report));
+                        : new DocumentText(console.ink())
+                                .lines(new InductionDocument(report).full()));
         return ending(request, report.verdict(), report.broken(), report.cancelled(), console);
     }
 
@@ -89,23 +95,16 @@ final class InductCommand implements Command {
             TimeLimit limit,
             Control control,
             Console console) {
-        var question = request.question(ready.instance().model(), limit.left());
+        var question = request.question(ready.instance(), limit.left());
         if (!request.json()) {
             console.say(
-                    new InductionText(console.ink())
+                    new CheckText(console.ink())
                             .header(ready.spec(), ready.instance(), request.again()));
+            console.say("");
             console.out().flush();
         }
-        var line = new ProgressLine(console, System::nanoTime);
-        try {
-            return Induction.decide(
-                    ready.instance(),
-                    question,
-                    control,
-                    (done, of, what) -> line.say(() -> InductionText.progress(done, of, what)));
-        } finally {
-            line.done();
-        }
+        return Search.run(
+                console, control, line -> question.run(control, text -> line.say(() -> text)));
     }
 
     private static ExitCode ending(

@@ -1,13 +1,11 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.induction.InductionRequest;
 import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.protocols.Invariant;
-import dev.ironwright.protocols.Witnessed;
-import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
 import java.time.Duration;
@@ -30,8 +28,6 @@ record InductRequest(
         String again) {
 
     static final List<String> VERDICTS = List.of("inductive", "not-inductive", "unknown");
-
-    private static final long MAX_STATES = 2_000_000;
 
     /// What is expected to come out.
     ///
@@ -64,7 +60,8 @@ record InductRequest(
         var plan =
                 options.search()
                         .plan()
-                        .withMaxStates(options.large("--max-states").orElse(MAX_STATES))
+                        .withMaxStates(
+                                options.large("--max-states").orElse(InductionCheck.MAX_STATES))
                         .withMaxTime(limits.time());
         var choice =
                 new ModelChoice(
@@ -86,31 +83,26 @@ record InductRequest(
     }
 
     /// The question that is asked of this model, with as much time as is left.
-    InductionRequest question(Model model, Duration left) {
+    InductionCheck question(Instance instance, Duration left) {
+        var model = instance.model();
         checkThere(model, invariants);
         checkThere(model, properties);
-        return new InductionRequest(
-                invariants.isEmpty() ? all(model) : invariants,
+        return new InductionCheck(
+                instance,
+                invariants.isEmpty() ? InductionCheck.candidates(model) : invariants,
                 properties,
-                limits.withTime(left),
-                plan);
+                plan.withMaxTime(left));
     }
 
     private static void checkThere(Model model, List<String> names) {
         for (var name : names) {
             if (model.claim(name).isEmpty()) {
                 throw Failure.refused(
-                                "no such claim: wanted=%s available=%s".formatted(name, all(model)))
+                                "no such claim: wanted=%s available=%s"
+                                        .formatted(name, InductionCheck.candidates(model)))
                         .asException();
             }
         }
-    }
-
-    private static List<String> all(Model model) {
-        return model.claims().stream()
-                .filter(claim -> claim.is(Invariant.class) || claim.is(Witnessed.class))
-                .map(ClaimType::name)
-                .toList();
     }
 
     private static String again(ModelChoice choice, ParsedOptions options) {

@@ -42,7 +42,7 @@ final class LivenessCommand implements Command {
                         options,
                         List.of(
                                 "liveness philosophers --set"
-                                        + " philosophers=4,rightHanded=true,fair=STRONG",
+                                        + " rightHanded=true --set fair=STRONG",
                                 "liveness peterson --set fair=true --property NobodyStarves",
                                 "liveness lock --at trace.itf.json:3"))
                 .addPositional(Options.model());

@@ -1,12 +1,22 @@
 package dev.ironwright.launcher.cli;
 
+import com.google.gson.JsonObject;
+
 import dev.ironwright.explorer.Control;
-import dev.ironwright.invariants.mutation.MutantRunner;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.mutate.MutationDocument;
+import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.mutation.MutationReport;
+import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.json.CheckJson;
+import dev.ironwright.launcher.json.ErrorJson;
+import dev.ironwright.launcher.json.MutationJson;
+import dev.ironwright.launcher.text.CheckText;
+import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.protocols.mutator.Kind;
-import dev.ironwright.protocols.mutator.Mutator;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -59,20 +69,71 @@ final class MutateCommand implements Command {
         var files = MutantFiles.of(options);
         var request = MutateRequest.of(options);
         var ready = request.choice().load();
-        var output = new MutateOutput(options.format(), ready, console);
-        output.begin(request);
-        var mutants = request.wanted(Mutator.mutants(ready.loaded()));
-        var original = Search.of(ready.instance(), request.planOfModel(), console).report();
-        if (!MutantRunner.isSound(original.verdict())) {
-            output.unsound(original);
-            return ExitCode.of(original.verdict());
+        boolean text = options.format() == Format.TEXT;
+        if (text) {
+            console.say(
+                    new CheckText(console.ink())
+                            .header(ready.spec(), ready.instance(), request.again()));
+            ready.loaded().warnings().forEach(each -> console.note(each.render()));
+            console.say("");
+            console.out().flush();
         }
+        var testing =
+                new MutationTesting(
+                        ready.loaded(),
+                        ready.instance(),
+                        request.plan(),
+                        request.kinds(),
+                        request.limit());
         var control = new Control();
-        Interruption.onFirst(control::stop);
-        var runner = new MutantRunner(original, request.plan());
-        var tried = runner.run(mutants, control, output.listener(mutants.size()));
-        var kept = control.stopped() ? Optional.<KeptMutants>empty() : files.keep(ready, tried);
-        output.end(new MutationReport(original, request.plan(), mutants.size(), tried), kept);
+        var result =
+                Search.run(
+                        console,
+                        control,
+                        line ->
+                                testing.run(
+                                        control,
+                                        new ProgressText(line),
+                                        progress -> line.say(() -> progress),
+                                        trial -> {
+                                            line.done();
+                                            if (text) {
+                                                print(trial, console);
+                                            }
+                                        }));
+        var kept =
+                control.stopped() || !result.originalPasses()
+                        ? Optional.<KeptMutants>empty()
+                        : files.keep(ready, result.trials());
+        if (text) {
+            console.say("");
+            console.say(
+                    new MutationDocument(result, ready.loaded().sources())
+                            .full()
+                            .withNote(kept.map(KeptMutants::words)));
+        } else {
+            console.say(json(ready, result, kept).toString());
+        }
+        if (!result.originalPasses()) {
+            return ExitCode.of(result.original().verdict());
+        }
         return control.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
+    }
+
+    private static void print(Trial trial, Console console) {
+        console.say(new DocumentText(console.ink()).lines(MutationDocument.trial(trial)));
+        console.out().flush();
+    }
+
+    private static JsonObject json(Ready ready, MutationReport result, Optional<KeptMutants> kept) {
+        if (result.originalPasses()) {
+            return MutationJson.of(ready.spec(), result, kept.map(KeptMutants::json));
+        }
+        var verdict = result.original().verdict();
+        var json = CheckJson.of(ready.spec(), result.original(), ready.trace(verdict));
+        if (verdict instanceof Verdict.Failed(var mistake, var _)) {
+            json.add("error", ErrorJson.of(mistake, Optional.of(ready.loaded().sources())));
+        }
+        return json;
     }
 }

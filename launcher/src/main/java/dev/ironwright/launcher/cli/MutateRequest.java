@@ -1,13 +1,11 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.protocols.mutator.Kind;
-import dev.ironwright.protocols.mutator.Mutant;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,8 +16,6 @@ import java.util.stream.Collectors;
 /// @param again a command line that does the same
 record MutateRequest(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, String again) {
 
-    private static final Duration BUDGET = Duration.ofSeconds(10);
-
     MutateRequest {
         kinds = Set.copyOf(kinds);
     }
@@ -28,22 +24,12 @@ record MutateRequest(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, 
         var choice = ModelChoice.of(options);
         return new MutateRequest(
                 choice,
-                plan(options),
+                options.search()
+                        .plan()
+                        .withMaxTime(options.time("--budget").orElse(MutationTesting.BUDGET)),
                 kinds(options),
                 options.number("--limit").orElse(Integer.MAX_VALUE),
                 again(choice, options));
-    }
-
-    /// How the model itself is explored: longer, since mutants are compared with what it does.
-    Plan planOfModel() {
-        return plan.withMaxTime(plan.maxTime().multipliedBy(10));
-    }
-
-    /// A mutant may well step for ever: it need not do so for longer than it is explored.
-    private static Plan plan(ParsedOptions options) {
-        var budget = options.time("--budget").orElse(BUDGET);
-        var plan = options.search().plan().withMaxTime(budget);
-        return budget.compareTo(plan.stepTime()) < 0 ? plan.withStepTime(budget) : plan;
     }
 
     private static Set<Kind> kinds(ParsedOptions options) {
@@ -58,14 +44,6 @@ record MutateRequest(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, 
                 .orElseThrow(() ->
                         OptionException.noSuchValue(
                                 "--kind", word, "one of " + String.join(", ", Kind.labels())));
-    }
-
-    /// Those of these that are asked for.
-    List<Mutant> wanted(List<Mutant> mutants) {
-        return mutants.stream()
-                .filter(mutant -> kinds.contains(mutant.kind()))
-                .limit(limit)
-                .toList();
     }
 
     private static String again(ModelChoice choice, ParsedOptions options) {

@@ -4,26 +4,17 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.explorer.search.RandomWalks;
-import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.Monitors;
+import dev.ironwright.invariants.internal.simulate.Simulation;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.options.CommandLineBuilder;
-import dev.ironwright.invariants.report.text.CounterexampleText;
-import dev.ironwright.invariants.report.text.LineWrapper;
-import dev.ironwright.invariants.report.text.MistakeText;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.console.Interruption;
-import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.ErrorJson;
 import dev.ironwright.launcher.json.SimulationJson;
 import dev.ironwright.launcher.text.CheckText;
-import dev.ironwright.launcher.text.SimulationText;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -87,11 +78,18 @@ final class SimulateCommand implements Command {
             told.say("");
         }
         var from = StartState.of(options).map(it -> it.execution(ready.instance()));
-        var report = walk(ready, plan, limit, from, console);
+        var request = new Simulation(ready.instance(), plan, limit.left(), from);
+        var control = new Control();
+        var report = Search.run(console, control, line -> request.run(control, line::say));
         var trace = ready.trace(report.verdict());
         var written = file.write(trace, console);
         switch (options.format()) {
-            case TEXT -> tell(ready, report, written.note(), told);
+            case TEXT ->
+                    told.say(
+                            new SimulationDocument(
+                                            ready.instance(), ready.loaded().sources(), report)
+                                    .full()
+                                    .withNote(written.note()));
             default -> {
                 console.say(json(ready, report, trace).toString());
                 written.note().ifPresent(console::note);
@@ -133,59 +131,11 @@ final class SimulateCommand implements Command {
                 .toString();
     }
 
-    private static WalkReport walk(
-            Ready ready, WalkPlan plan, TimeLimit limit, Optional<Trace> from, Console console) {
-        var tables =
-                from.map(it -> Tables.after(ready.instance(), it))
-                        .orElseGet(() -> new Tables(ready.instance()));
-        var control = new Control();
-        var line = new ProgressLine(console, System::nanoTime);
-        Interruption.onFirst(control::stop);
-        try {
-            return new RandomWalks(tables, Monitors.of(tables), plan)
-                    .run(
-                            control,
-                            limit.left(),
-                            lengths -> line.say(() -> SimulationText.progress(lengths)));
-        } finally {
-            line.done();
-        }
-    }
-
-    private static String walk(WalkReport report, int steps) {
-        return report.shrunkFrom().isPresent()
-                ? "The walk, "
-                        + CounterexampleText.shrunk(report.shrunkFrom().getAsInt(), steps)
-                        + ":"
-                : "The walk:";
-    }
-
     private static JsonObject json(Ready ready, WalkReport report, Optional<JsonObject> trace) {
         var json = SimulationJson.of(ready.spec(), ready.instance(), report, trace);
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             json.add("error", ErrorJson.of(mistake, Optional.of(ready.loaded().sources())));
         }
         return json;
-    }
-
-    private static void tell(
-            Ready ready, WalkReport report, Optional<String> note, Console console) {
-        var style = console.ink();
-        ready.story(report.verdict())
-                .ifPresent(tree -> {
-                    console.say(walk(report, tree.length() - 1));
-                    console.say(new TraceText(style).lines(tree));
-                    console.say("");
-                });
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            var sources = Optional.of(ready.loaded().sources());
-            console.say(new MistakeText(sources, style).lines(mistake));
-            console.say("");
-        }
-        var text = new SimulationText(ready.instance(), report, style);
-        console.say(text.figures());
-        note.ifPresent(line -> console.say("  " + line));
-        console.say("");
-        console.say(LineWrapper.fold(text.sentence(), "  "));
     }
 }

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.Replay;
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
@@ -41,7 +42,7 @@ record StartState(String file, OptionalInt number) {
             case Replay.Answer.Accepted(var trace) -> upTo(trace);
             case Replay.Answer.NoSuchStart _ -> throw refused("it starts differently");
             case Replay.Answer.Refused(var sofar, var _, var _) ->
-                    throw refused("it cannot take step " + sofar.length());
+                    throw refused("it cannot take step " + TraceTree.number(sofar.length()));
         };
     }
 

@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.invariants.report.machine.Machines;
@@ -71,7 +72,9 @@ final class StatesCommand implements Command {
         var target = options.text(SAVE_AS).map(name -> target(name, options));
         var plan = options.search().plan().withDeadlock(false).withSymmetry(Plan.Symmetry.OFF);
         var ready = ModelChoice.of(options).load();
-        var report = Search.of(ready.instance(), plan.withKeepGoing(true), console).report();
+        var report =
+                Search.of(new ModelCheck(ready.instance(), plan.withKeepGoing(true)), console)
+                        .report();
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             var sources = Optional.of(ready.loaded().sources());
             console.note(new MistakeText(sources, console.ink()).lines(mistake));

@@ -4,7 +4,9 @@ import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.ERR;
 import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.OUT;
 
 import dev.ironwright.invariants.options.Program;
+import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.invariants.report.text.Plain;
 
 import java.io.PrintStream;
@@ -36,6 +38,11 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment aroun
     /// Prints lines of the result.
     public void say(List<String> lines) {
         lines.forEach(this::say);
+    }
+
+    /// Prints a report to standard output.
+    public void say(Document document) {
+        say(new DocumentText(ink()).lines(document));
     }
 
     /// Prints a line that is no part of the result.

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks which seeded bugs the claims of a submission notice. Claims that are false of a right model notice
+/// Asks which seeded bugs the claims of a submission notice. Claims that are false of a
+/// right model notice
 /// nothing: they would say the same of any.
 ///
 /// @param plan how to search, but for what a level limits
@@ -77,11 +78,8 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
 
     /// A standstill is no claim of the submission.
     private LivenessReport found(Level level, Loaded model) {
-        return Liveness.check(
-                within(level, model),
-                level.limited(plan).withDeadlock(false),
-                new Control(),
-                Progress.Listener.SILENT);
+        return new ModelCheck(within(level, model), level.limited(plan).withDeadlock(false))
+                .run(new Control(), Progress.Listener.SILENT);
     }
 
     private Instance within(Level level, Loaded loaded) {
@@ -103,7 +101,8 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 .toList();
     }
 
-    /// The course's files with a change, and the submission beside them: what it says changes nothing of where
+    /// The course's files with a change, and the submission beside them: what it says changes
+    /// nothing of where
     /// the change belongs.
     private Loaded changed(String name) {
         var all = lab.sources(submission.files());

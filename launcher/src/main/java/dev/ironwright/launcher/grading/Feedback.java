@@ -3,9 +3,9 @@ package dev.ironwright.launcher.grading;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.CounterexampleText;
-import dev.ironwright.launcher.text.ObstacleText;
+import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.protocols.loader.Sources;
 
 import java.util.ArrayList;
@@ -19,15 +19,11 @@ record Feedback(LivenessReport found, Sources sources) {
     Outcome shown(Level level) {
         var report = found.report();
         var verdict = report.verdict();
-        var detail = new ArrayList<String>();
-        if (!(verdict instanceof Verdict.Holds)) {
-            detail.addAll(
-                    new CounterexampleText(report.instance(), sources, AnsiStyle.NONE)
-                            .lines(report));
-        }
-        for (var obstacle : found.obstacles()) {
-            detail.addAll(new ObstacleText(report.instance(), AnsiStyle.NONE).lines(obstacle));
-        }
+        var out = new DocumentBuilder();
+        var examples = new Counterexamples(report.instance(), sources, out);
+        examples.add(report, false);
+        found.obstacles().forEach(examples::obstacle);
+        var detail = new ArrayList<>(DocumentText.PLAIN.lines(out.build()));
         while (!detail.isEmpty() && detail.getLast().isBlank()) {
             detail.removeLast();
         }

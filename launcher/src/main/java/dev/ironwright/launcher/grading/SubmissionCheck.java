@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.protocols.loader.Diagnostic;
@@ -35,7 +35,8 @@ final class SubmissionCheck {
         this.plan = plan;
     }
 
-    /// Tells what comes of each level, in order. The first that fails has a hint: it is the next step.
+    /// Tells what comes of each level, in order. The first that fails has a hint: it is the
+    /// next step.
     void run(Consumer<Outcome> listener) {
         var failed = false;
         for (var level : lab.levels()) {
@@ -91,11 +92,8 @@ final class SubmissionCheck {
 
     private Outcome check(Level level, GradedModel course) {
         var found =
-                Liveness.check(
-                        course.within(level),
-                        level.limited(plan),
-                        new Control(),
-                        Progress.Listener.SILENT);
+                new ModelCheck(course.within(level), level.limited(plan))
+                        .run(new Control(), Progress.Listener.SILENT);
         var feedback = new Feedback(found, course.submitted().sources());
         var outcome = level.hidden() ? feedback.hidden(level) : feedback.shown(level);
         var verdict = found.report().verdict();
@@ -111,7 +109,8 @@ final class SubmissionCheck {
         return outcome;
     }
 
-    /// What the compiler says of the files that were handed in; of the course's, but never of hidden
+    /// What the compiler says of the files that were handed in; of the course's, but never of
+    /// hidden
     /// ones, when it says nothing of them.
     private List<String> told(List<Diagnostic> all) {
         var shown = all.stream().filter(each -> !lab.isHidden(each.file())).toList();

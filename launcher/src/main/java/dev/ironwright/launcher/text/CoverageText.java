@@ -10,14 +10,14 @@ import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.reduction.Totality;
-import dev.ironwright.invariants.report.Warnings;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// What of a model was exercised, and what never was.
+/// Formats the output of `--coverage`: how often each action was enabled and each claim
+/// evaluated.
 public final class CoverageText {
 
     private final Report report;
@@ -30,7 +30,6 @@ public final class CoverageText {
         this.style = style;
     }
 
-    /// How often each action was enabled, and each claim asked.
     public List<String> lines() {
         var lines = new ArrayList<String>();
         var width = coverage.actions().stream().mapToInt(a -> a.action().length()).max().orElse(0);
@@ -60,19 +59,18 @@ public final class CoverageText {
         return lines;
     }
 
-    /// For each action whether it answers everywhere, and whether its steps may be thought of as atomic.
+    /// Reports whether each action is total, and whether it can be treated as atomic.
     public List<String> totality() {
         return Totality.of(report).stream().flatMap(action -> total(action).stream()).toList();
     }
 
-    /// That an action answers everywhere, and in which order its steps receive and send.
     private List<String> total(Totality action) {
         long skips = action.skips().values().stream().mapToLong(it -> it).sum();
         var answers =
                 "%s: %s, %,d moves, %,d stutters, %,d skips"
                         .formatted(
                                 action.total() ? "total" : style.bad("not total"),
-                                count(action.cells(), "cell"),
+                                count(action.cells(), "evaluation"),
                                 action.moves(),
                                 action.stays(),
                                 skips);
@@ -97,23 +95,7 @@ public final class CoverageText {
     }
 
     private String line(ClaimCoverage claim) {
-        return "  %s was asked of %s"
+        return "  %s was evaluated for %s"
                 .formatted(style.strong(claim.claim()), count(claim.tuples(), "tuple"));
-    }
-
-    /// A line for each action that never happened, each claim that was never asked, and each part of a
-    /// claim whose premise was never true.
-    ///
-    /// A search that was cut short by what it found says nothing of what it did not meet. That goals
-    /// were not reached is for the verdict to say.
-    public List<String> warnings() {
-        return Warnings.of(report).stream()
-                .filter(warning -> warning.kind() != Warnings.Kind.NOT_REACHED)
-                .flatMap(warning -> warning(warning.text()).stream())
-                .toList();
-    }
-
-    private List<String> warning(String text) {
-        return fold(style.careful("Warning: ") + text + ".", "  ");
     }
 }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The built-in protocols, a few lines each.
+/// Formats the list of built-in protocols, with their bounds, claims, variants and scenarios.
 public final class ListText {
 
     private final AnsiStyle style;
@@ -23,15 +23,16 @@ public final class ListText {
         this.style = style;
     }
 
-    /// All of them.
     public List<String> lines(List<Library.Entry> entries) {
         var lines = new ArrayList<String>();
         for (var entry : entries) {
             lines.addAll(lines(entry));
         }
         lines.add("");
-        lines.add("./ironwright check NAME explores one, NAME:BUG the same with a seeded bug,");
-        lines.add("NAME:CONFIGURATION the same within bounds that have a name.");
+        lines.add(
+                "Run ./ironwright check NAME to check a protocol. Use NAME:BUG to add a seeded"
+                        + " bug,");
+        lines.add("or NAME:CONFIGURATION to select a named set of bounds.");
         return lines;
     }
 

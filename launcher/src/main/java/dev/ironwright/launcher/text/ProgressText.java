@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.report.Words.count;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.launcher.console.ProgressLine;
 
@@ -12,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Says how a search is going.
+/// Shows the state counts and speed of a running search on the terminal's progress line.
 public final class ProgressText implements Progress.Listener {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -20,7 +21,7 @@ public final class ProgressText implements Progress.Listener {
 
     private final ProgressLine line;
 
-    /// How many states there are up to each level.
+    /// The cumulative number of states at each depth.
     private final List<Long> levels = new ArrayList<>();
 
     public ProgressText(ProgressLine line) {
@@ -39,7 +40,7 @@ public final class ProgressText implements Progress.Listener {
         }
     }
 
-    /// A level is told of first when nothing of the next was found.
+    /// The first snapshot of a level arrives before any state of the next level is found.
     private void note(Census census) {
         if (census.depth() == levels.size() + 1) {
             levels.add(census.distinct());
@@ -48,7 +49,7 @@ public final class ProgressText implements Progress.Listener {
         }
     }
 
-    /// How large it will be, when it takes long.
+    /// Returns a forecast of the total number of states, once a search has run for a while.
     private String size(Census census) {
         if (census.elapsed().compareTo(PATIENCE) < 0) {
             return "";
@@ -56,7 +57,7 @@ public final class ProgressText implements Progress.Listener {
         return Forecast.ofTotals(levels)
                 .map(it -> it.atLeast(census.distinct()))
                 .filter(it -> it.states() > LARGE && it.share() < 0.5)
-                .map(it -> " · " + EstimateText.inAll(it))
+                .map(it -> " · " + EstimateDocument.forecast(it))
                 .orElse("");
     }
 

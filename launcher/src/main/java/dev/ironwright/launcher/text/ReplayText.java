@@ -9,16 +9,16 @@ import dev.ironwright.invariants.itf.Replay.Reason;
 import dev.ironwright.invariants.liveness.ChainProgress;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.WhyNot;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.DisabledText;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a model says of a stored trace.
+/// Reports whether a model accepts a stored trace and, if not, where the two diverge.
 public final class ReplayText {
 
     private final String model;
@@ -32,7 +32,6 @@ public final class ReplayText {
         this.style = style;
     }
 
-    /// The lines of an answer.
     public List<String> lines(Answer answer) {
         return switch (answer) {
             case Answer.Accepted(var trace) -> {
@@ -42,7 +41,7 @@ public final class ReplayText {
                         fold(
                                 style.good("Accepted: ")
                                         + model
-                                        + " can do this, "
+                                        + " allows this trace of "
                                         + steps
                                         + ". "
                                         + end(trace),
@@ -54,8 +53,8 @@ public final class ReplayText {
                         refused(
                                 1,
                                 model
-                                        + " starts differently. The nearest initial state differs"
-                                        + " in");
+                                        + " has no such initial state. The closest one"
+                                        + " differs in:");
                 lines.addAll(new TraceText(style).changes(changes));
                 yield lines;
             }
@@ -64,24 +63,25 @@ public final class ReplayText {
         };
     }
 
-    /// In which links of chains the states are, and what they wait for.
+    /// Lists the progress of the trace along each liveness proof chain.
     private List<String> whereabouts(Trace trace) {
         var courses = new ChainProgress(instance).along(trace.states());
         if (courses.isEmpty()) {
             return List.of();
         }
-        var lines = new ArrayList<>(List.of("On the way to what must happen:"));
+        var lines = new ArrayList<>(List.of("Progress along the liveness proof chains:"));
         lines.addAll(new WhereaboutsText(instance, style).lines(courses, 1));
         lines.add("");
         return lines;
     }
 
-    /// What the model claims of the last state.
+    /// Reports whether the last state violates an invariant.
     private String end(Trace trace) {
         return new StateClaims(instance)
                 .violation(trace.last())
-                .map(broken -> ModelWords.tuple(broken.tuple(), instance) + " is false there.")
-                .orElse("No claim about states is false there.");
+                .map(broken ->
+                        ModelWords.tuple(broken.tuple(), instance) + " is false in the last state.")
+                .orElse("The last state satisfies all invariants.");
     }
 
     private List<String> refused(int state, Event event, Reason reason) {
@@ -90,7 +90,7 @@ public final class ReplayText {
                 var steps = instead.stream().map(Event::words).distinct().toList();
                 yield refused(
                         state,
-                        "%s does not lead there, but %s does."
+                        "%s does not lead to this state, but %s does."
                                 .formatted(told(event), Words.list(steps)));
             }
             case Reason.AnotherState(var nearest, var changes) -> {
@@ -98,18 +98,19 @@ public final class ReplayText {
                         refused(
                                 state,
                                 nearest.words()
-                                        + " is possible but leads elsewhere. From there, the trace"
-                                        + " differs in");
+                                        + " is enabled, but leads to another state. The"
+                                        + " trace differs from it in:");
                 lines.addAll(new TraceText(style).changes(changes));
                 yield lines;
             }
             case Reason.NotEnabled(var disabled) -> {
                 var lines = refused(state, told(event) + " is not enabled:");
-                lines.addAll(new DisabledText(instance, style).lines(disabled));
+                WhyNot.lines(instance, disabled)
+                        .forEach(it -> lines.addAll(fold("  " + it, "    ")));
                 yield lines;
             }
             case Reason.Unknown() ->
-                    refused(state, model + " has no step that could be " + told(event) + ".");
+                    refused(state, model + " has no step that matches " + told(event) + ".");
         };
     }
 

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/// A replayed scenario as a story: its steps, and between them what to notice.
+/// Formats a replayed scenario: its steps, interleaved with its notes, assertions and
+/// questions.
 public final class ScenarioText {
 
     private static final String INDENT = "      ";
@@ -57,7 +58,7 @@ public final class ScenarioText {
         return lines;
     }
 
-    /// The steps whose states a question keeps back, as the scenario says them.
+    /// Lists the steps after an unanswered question, without revealing their states.
     private List<String> untold(Replayed replayed) {
         var lines = new ArrayList<String>();
         int told = replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
@@ -67,7 +68,8 @@ public final class ScenarioText {
         lines.add(
                 INDENT
                         + style.faint(
-                                "The states from here on are told once the question is answered."));
+                                "The remaining states are hidden until the question"
+                                        + " is answered."));
         int position = 0;
         for (var line : replayed.scenario().lines()) {
             position += line instanceof Line.Play ? 1 : 0;
@@ -152,7 +154,11 @@ public final class ScenarioText {
         var lines = new ArrayList<String>();
         if (!replayed.passed()) {
             var answers = replayed.problems().size() == replayed.count(Answer.WRONG);
-            lines.add(style.bad(answers ? "This is not right yet:" : "This is no longer so:"));
+            lines.add(
+                    style.bad(
+                            answers
+                                    ? "Some answers are incorrect:"
+                                    : "The scenario does not match the model:"));
             replayed.problems().forEach(each -> each.lines().forEach(l -> lines.add("  " + l)));
         }
         int open = replayed.count(Answer.OPEN);
@@ -161,7 +167,7 @@ public final class ScenarioText {
             lines.addAll(
                     fold(
                             style.careful(Words.count(open, "open question") + ".")
-                                    + " Write each answer behind its question, such as `ask: "
+                                    + " Write each answer after its question, such as `ask: "
                                     + place
                                     + " == VALUE`, and replay the scenario.",
                             "  "));
@@ -176,7 +182,7 @@ public final class ScenarioText {
                         + ", "
                         + Words.count(replayed.checks().size(), "assertion")
                         + answers(replayed)
-                        + "; no claim is false but those that the scenario names.",
+                        + "; no unexpected violation.",
                 "  ");
     }
 
@@ -185,39 +191,39 @@ public final class ScenarioText {
         return answers == 0 ? "" : ", " + Words.count(answers, "right answer");
     }
 
-    /// What became of the search for a way on.
+    /// Reports the result of searching for a continuation of the scenario.
     ///
-    /// @param wanted what was looked for, in words
+    /// @param wanted a description of the target state
     public String way(Way way, String wanted) {
         return switch (way) {
             case Way.Found(var trace, var _) when trace.transitions().isEmpty() ->
-                    style.good("Here already: ") + wanted + ".";
+                    style.good("Already reached: ") + wanted + ".";
             case Way.Found(var trace, var _) ->
-                    style.good("The shortest way on to ")
+                    style.good("Shortest continuation to ")
                             + wanted
                             + ", "
                             + Words.count(trace.transitions().size(), "step")
                             + ":";
             case Way.None(var census) ->
-                    style.bad("There is no way from here to ")
+                    style.bad("No continuation leads to ")
                             + wanted
                             + ": all "
                             + Words.count(census.distinct(), "state")
-                            + " that can follow were looked at.";
+                            + " reachable from here were explored.";
             case Way.Unknown(var limit, var census) ->
                     style.careful("Not found: ")
                             + wanted
-                            + ". The search met its limit of "
+                            + ". The search reached its limit on "
                             + limit.name().toLowerCase(Locale.ROOT)
                             + " after "
                             + Words.count(census.distinct(), "state")
                             + ".";
             case Way.Failed(var mistake, var _) ->
-                    style.bad("The model is wrong further on: ") + mistake.what();
+                    style.bad("The model failed during the search: ") + mistake.what();
         };
     }
 
-    /// The steps of a way, as a scenario says them.
+    /// Returns the steps of a continuation in scenario syntax.
     public List<String> steps(Way way) {
         return way instanceof Way.Found(var trace, var _) ? steps(trace) : List.of();
     }

@@ -11,7 +11,7 @@ import dev.ironwright.invariants.report.text.LineWrapper;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A state machine as a table: each state, and below it what leads where.
+/// Formats a state machine as text, listing each state with its outgoing transitions.
 public final class StatesText {
 
     private final AnsiStyle style;
@@ -40,7 +40,8 @@ public final class StatesText {
         if (!report.exploredAll()) {
             lines.addAll(
                     LineWrapper.fold(
-                            "The search ended before it had reached everything; there may be more.",
+                            "The search stopped early, so some states and transitions"
+                                    + " may be missing.",
                             ""));
         }
         return lines;

@@ -3,9 +3,9 @@ package dev.ironwright.launcher.text;
 import static dev.ironwright.invariants.report.Words.count;
 import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 
+import dev.ironwright.invariants.internal.check.LivenessDetails;
 import dev.ironwright.invariants.liveness.ChainHistory;
 import dev.ironwright.invariants.liveness.ChainPosition;
-import dev.ironwright.invariants.liveness.Waiting;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.protocols.model.Instance;
@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// In which links of chains states are, and what they wait for there.
+/// Shows which link of a liveness proof chain each state of a trace is in, and which step that
+/// link waits for.
 public record WhereaboutsText(Instance instance, AnsiStyle ink) {
 
-    /// A line for each state that is elsewhere on a chain than the one before, chain by chain.
+    /// Returns, for each chain, one line per change of link.
     ///
-    /// @param first the number of the first of the states
+    /// @param first the display number of the first state
     public List<String> lines(List<ChainHistory> courses, int first) {
         var lines = new ArrayList<String>();
         var concerned = courses.stream().filter(WhereaboutsText::isConcerned).toList();
@@ -29,7 +30,10 @@ public record WhereaboutsText(Instance instance, AnsiStyle ink) {
         }
         int others = courses.size() - concerned.size();
         if (others > 0) {
-            lines.add("  and " + count(others, "tuple") + " of which nothing is claimed there");
+            lines.add(
+                    "  and "
+                            + count(others, "tuple")
+                            + " for which the trace never enters the chain");
         }
         return lines;
     }
@@ -57,18 +61,12 @@ public record WhereaboutsText(Instance instance, AnsiStyle ink) {
             case ChainPosition.Outside() -> "in no link";
             case ChainPosition.InLink(var link, var name, var waiting) ->
                     "link %d of %d: %s; waits for %s"
-                            .formatted(link + 1, history.links().size(), name, words(waiting));
+                            .formatted(
+                                    link + 1,
+                                    history.links().size(),
+                                    name,
+                                    LivenessDetails.awaited(waiting));
             case ChainPosition.Reached() -> ink.good("reached");
         };
-    }
-
-    private String words(Waiting waiting) {
-        var by = waiting.fairness().map(it -> ", by " + it).orElse(", which nothing makes happen");
-        return waiting.enabled()
-                ? waiting.step() + by
-                : waiting.step()
-                        + by
-                        + "; cannot be taken: "
-                        + String.join("; ", waiting.reasons());
     }
 }

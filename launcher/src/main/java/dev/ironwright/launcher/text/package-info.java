@@ -1,4 +1,4 @@
-/// What a person reads: headers, progress, traces, coverage, verdicts and mistakes as lines of text.
+/// Text output specific to the command line: headers, progress, coverage, listings and replays.
 @NullMarked
 package dev.ironwright.launcher.text;
 

@@ -5,9 +5,18 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.google.common.collect.ImmutableSet;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+
+import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.induction.Induction;
+import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.mutation.MutantRunner;
+import dev.ironwright.protocols.generator.Conformance;
+import dev.ironwright.protocols.mutator.Mutator;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -92,6 +101,34 @@ class ArchitectureTest {
                 .resideInAnyPackage(parts)
                 .because("the arrows say nothing of another package: move the class into a part")
                 .allowEmptyShould(allEmpty())
+                .check(code);
+    }
+
+    @Test
+    void frontEndsRunEnginesOnlyThroughOperations() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(Part.LAUNCHER.packages(), Part.WORKBENCH.packages())
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        Checker.class,
+                        Liveness.class,
+                        RandomWalks.class,
+                        Induction.class,
+                        Mutator.class,
+                        MutantRunner.class,
+                        Conformance.class)
+                .orShould()
+                .accessTargetWhere(
+                        DescribedPredicate.describe(
+                                "an estimate is computed",
+                                access ->
+                                        access.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        ".*\\.(SizeReport|Estimate|Growth)\\.(of|all|apply)\\(.*")))
+                .because("both front ends must run the same request from invariants/operations")
                 .check(code);
     }
 

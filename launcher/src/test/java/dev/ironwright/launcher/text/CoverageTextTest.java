@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
+import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.protocols.loader.Loader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,9 +44,9 @@ class CoverageTextTest {
                   Grant                0               0
                       skipped 9 times: often
                       skipped 1 times: rarely
-                  MutualExclusion was asked of 9 tuples
-                  HolderIsLast was asked of 0 tuples
-                  SomeConstraint was asked of 0 tuples\
+                  MutualExclusion was evaluated for 9 tuples
+                  HolderIsLast was evaluated for 0 tuples
+                  SomeConstraint was evaluated for 0 tuples\
                 """,
                 String.join("\n", text(new Verdict.Holds()).lines()));
     }
@@ -51,9 +56,9 @@ class CoverageTextTest {
         assertEquals(
                 List.of(
                         "Warning: Grant was never enabled, most often because: often.",
-                        "Warning: HolderIsLast was never asked: nothing that it ranges over exists"
-                                + " in the states explored."),
-                text(new Verdict.Holds()).warnings());
+                        "Warning: HolderIsLast was never evaluated:"
+                                + " no explored state has values for its parameters."),
+                warnings(Reports.of(new Verdict.Holds(), COVERAGE, Reports.LOCK)));
     }
 
     @Test
@@ -63,14 +68,18 @@ class CoverageTextTest {
         var report = Reports.of(new Verdict.Holds(), coverage, Reports.LOCK);
         assertEquals(
                 List.of(
-                        "Warning: Lock says nothing by \"two hold it\": its premise was never"
+                        "Warning: Lock is vacuous in \"two hold it\": its premise was never"
                                 + " true."),
-                new CoverageText(report, AnsiStyle.NONE).warnings());
+                warnings(report));
     }
 
     @Test
     void aViolationSaysNothingOfWhatWasNotMet() {
-        assertEquals(List.of(), text(new Verdict.Deadlock(Reports.trace(2))).warnings());
+        assertEquals(
+                List.of(),
+                warnings(
+                        Reports.of(
+                                new Verdict.Deadlock(Reports.trace(2)), COVERAGE, Reports.LOCK)));
     }
 
     @ParameterizedTest
@@ -78,7 +87,13 @@ class CoverageTextTest {
     void aLimitStillWarnsUnlessSomebodyStoppedTheSearch(Verdict.Limit limit) {
         var lines = limit == Verdict.Limit.CANCELLED ? 0 : 2;
         var verdict = new Verdict.HoldsWithin(limit, 3, List.of());
-        assertEquals(lines, text(verdict).warnings().size());
+        assertEquals(lines, warnings(Reports.of(verdict, COVERAGE, Reports.LOCK)).size());
+    }
+
+    private static List<String> warnings(Report report) {
+        var result = new LivenessReport(report, List.of(), List.of());
+        return new CheckDocument(result, Loader.load("lock").sources(), false)
+                .summary().warnings().stream().map(Sentence::toString).toList();
     }
 
     private static CoverageText text(Verdict verdict) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// That a search which grows too large says so while it runs.
+/// Tests that the progress line forecasts the size of a large search.
 class ProgressTextTest {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reports made by hand, of an exploration of the lock that never took place.
+/// Creates synthetic check results for the lock protocol, without running a search.
 final class Reports {
 
     static final Instance LOCK = Loader.load("lock").model().within(Map.of(), Optional.empty());

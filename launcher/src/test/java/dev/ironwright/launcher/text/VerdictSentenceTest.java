@@ -44,15 +44,16 @@ class VerdictSentenceTest {
                 new Row(
                         new Verdict.HoldsWithin(Limit.DEPTH, 14, List.of()),
                         "No violation in all behaviours of up to 14 states; stopped at --max-depth"
-                                + " 14."),
+                                + " 14. This is not a proof."),
                 new Row(
                         new Verdict.HoldsWithin(Limit.STATES, 3, List.of("Goal")),
                         "No violation in all behaviours of up to 3 states; stopped at --max-states"
-                            + " 1000; not reached so far, which says nothing against it: Goal."),
+                                + " 1000."
+                                + " This is not a proof. Goals not reached so far: Goal."),
                 new Row(
                         new Verdict.HoldsWithin(Limit.CANCELLED, 0, List.of()),
-                        "No violation so far, but not even the initial states were all looked at;"
-                                + " stopped on request."),
+                        "No violation so far, but some initial states were not checked;"
+                                + " stopped on request. This is not a proof."),
                 new Row(
                         new Verdict.Violated("Claimed", tuple, Reports.trace(3)),
                         "Violated: Claimed[a=host2, n=3] is false after 2 steps."),
@@ -61,8 +62,8 @@ class VerdictSentenceTest {
                         "Violated: Claimed[a=host2, n=3] is false in an initial state."),
                 new Row(
                         new Verdict.Deadlock(Reports.trace(2)),
-                        "Deadlock: after 1 step no action is enabled, and no Final says that this"
-                                + " is an end."),
+                        "Deadlock: after 1 step no action is enabled, and the state is"
+                                + " not declared Final."),
                 new Row(
                         new Verdict.Unreached(List.of("One", "Two")),
                         "Not reached: One and Two are true in none of the 288 states within the"
@@ -93,7 +94,7 @@ class VerdictSentenceTest {
         var report = Reports.of(new Verdict.Holds(), Reports.EVERYTHING, silent);
         assertEquals(
                 "Holds: all 288 states within the bounds were explored without a deadlock; the"
-                        + " model claims nothing of them.",
+                        + " model has no claims to check.",
                 new VerdictSentence(report).all().toString());
     }
 

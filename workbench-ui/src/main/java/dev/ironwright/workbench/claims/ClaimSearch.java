@@ -44,9 +44,7 @@ final class ClaimSearch {
 
     private Evidence searched(Subject subject, Control control, Consumer<Progress.Snapshot> news) {
         long start = System.nanoTime();
-        var found =
-                check.check(
-                        subject.instance(), subject.plan(), control, BackgroundJob.snapshots(news));
+        var found = check.check(subject.request(), control, BackgroundJob.snapshots(news));
         return new Evidence(subject, found, Duration.ofNanos(System.nanoTime() - start));
     }
 

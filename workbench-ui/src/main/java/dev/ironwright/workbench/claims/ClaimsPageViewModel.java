@@ -26,7 +26,8 @@ import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// All claims of the model with what came of each. Checks them in one search, and then those alone
+/// All claims of the model with what came of each. Checks them in one search, and then
+/// those alone
 /// that it left open because something else ended it.
 public final class ClaimsPageViewModel {
 
@@ -63,7 +64,7 @@ public final class ClaimsPageViewModel {
     public ClaimsPageViewModel(Services services, Threads threads) {
         this.threads = threads;
         search = new ClaimSearch(services.check(), threads);
-        induction = new InductionViewModel(services.induct(), threads);
+        induction = new InductionViewModel(threads);
         doing = Bindings.createStringBinding(this::words, task, search.progressProperty());
         selected.subscribe(_ -> explain());
     }
@@ -252,7 +253,7 @@ public final class ClaimsPageViewModel {
         selectedRow()
                 .ifPresent(row ->
                         threads.ask(
-                                () -> Reasons.of(row),
+                                () -> row.finding().explain(row.name()),
                                 reasons -> {
                                     if (number == asked) {
                                         why.set(reasons);

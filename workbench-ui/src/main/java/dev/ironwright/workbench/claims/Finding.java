@@ -3,13 +3,16 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.explorer.Coverage.ClaimCoverage;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.LivenessDetails;
 import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.workbench.run.Subject;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,36 +60,46 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
     }
 
     private static Finding ofBehaviours(ClaimResult result, Evidence evidence) {
-        var notes = String.join("; ", result.notes());
+        var outcome =
+                switch (result.answer()) {
+                    case BehaviourAnswer.Holds _ ->
+                            result.notes().isEmpty() ? Outcome.HOLDS : Outcome.VACUOUS;
+                    case BehaviourAnswer.Evaded _ -> Outcome.VIOLATED;
+                    case BehaviourAnswer.Broken _ -> Outcome.BROKEN_CHAIN;
+                    case BehaviourAnswer.Undecided _ -> Outcome.UNKNOWN;
+                };
+        var text =
+                outcome == Outcome.VACUOUS
+                        ? result.claim() + " " + String.join("; ", result.notes())
+                        : LivenessDetails.outcome(result);
         var assumed = new ModelBounds(evidence.subject().instance()).assumptions();
-        return switch (result.answer()) {
-            case BehaviourAnswer.Holds _ ->
-                    notes.isEmpty()
-                            ? of(
-                                    Outcome.HOLDS,
-                                    "Every fair behaviour does it." + assumed,
-                                    result,
-                                    evidence)
-                            : of(Outcome.VACUOUS, "It " + notes + ".", result, evidence);
-            case BehaviourAnswer.Evaded _ ->
-                    of(Outcome.VIOLATED, "A fair behaviour does not do it.", result, evidence);
-            case BehaviourAnswer.Broken(var _, var link) ->
-                    of(
-                            Outcome.BROKEN_CHAIN,
-                            "It holds, but the link “" + link.name() + "” does not show why.",
-                            result,
-                            evidence);
-            case BehaviourAnswer.Undecided _ when !result.truncations().isEmpty() ->
-                    of(
-                            Outcome.UNKNOWN,
-                            "Inconclusive: no counterexample, but behaviours are truncated by "
-                                    + Words.list(result.truncations())
-                                    + ".",
-                            result,
-                            evidence);
-            case BehaviourAnswer.Undecided(var limit) ->
-                    of(Outcome.UNKNOWN, Limits.sentence(limit), result, evidence);
-        };
+        return of(outcome, text + "." + assumed, result, evidence);
+    }
+
+    /// Returns the status followed by its evidence. Evaluates claims, so call it in the background.
+    List<Reason> explain(String claim) {
+        var style =
+                switch (outcome) {
+                    case HOLDS, REACHED -> Reason.Style.GOOD;
+                    case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Reason.Style.BAD;
+                    case VACUOUS -> Reason.Style.CAUTION;
+                    case UNKNOWN, NOT_ASKED -> Reason.Style.TEXT;
+                };
+        var lines = new ArrayList<>(List.of(Reason.of(style, detail)));
+        evidence.ifPresent(it -> {
+            var subject = it.subject();
+            lines.addAll(
+                    Reason.of(
+                            subject, subject.document(it.found()).claim(claim), subject.command()));
+            if (it.together() > 1) {
+                lines.add(
+                        Reason.of(
+                                Reason.Style.QUIET,
+                                "%d claims were checked together, in %s."
+                                        .formatted(it.together(), Words.duration(it.time()))));
+            }
+        });
+        return lines;
     }
 
     private static Finding of(
@@ -114,7 +127,11 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     evidence.exploredAll() && kind.mustBeAsked()
                             ? explored(coverage, evidence)
-                            : of(Outcome.UNKNOWN, Limits.sentence(limit), coverage, evidence);
+                            : of(
+                                    Outcome.UNKNOWN,
+                                    "Undecided: " + VerdictSentence.cause(limit) + ".",
+                                    coverage,
+                                    evidence);
             case Verdict.Failed(var mistake, var _) ->
                     of(Outcome.UNKNOWN, mistake.what() + ".", coverage, evidence);
             case Verdict.Violated _, Verdict.Deadlock _ ->

@@ -3,6 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionReport.Consecution;
+import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.workbench.claims.InductionViewModel.Conjunct;
 import dev.ironwright.workbench.claims.InductionViewModel.State;
@@ -93,52 +94,20 @@ public final class InductionView extends ScrollPane {
             case State.Working(var what) -> answer.getChildren().setAll(text(what, "quiet"));
             case State.Refused(var why) -> answer.getChildren().setAll(text(why, "why-text"));
             case State.Done(var subject, var report) -> {
+                var summary = new InductionDocument(report).summary();
                 answer.getChildren()
                         .setAll(
-                                head(report),
-                                figures(report),
-                                text(subject.command(), "why-code"),
-                                matrix(subject, report));
-                report.copies()
-                        .forEach(each -> answer.getChildren().add(text(each.words(), "why-text")));
-                report.undecided()
-                        .forEach((why, what) ->
-                                answer.getChildren().add(text(unknown(why, what), "why-text")));
-                show(InductionReasons.initially(subject, report));
+                                Reason.of(subject, summary).stream()
+                                        .map(line -> new ReasonView(line, open))
+                                        .toList());
+                answer.getChildren()
+                        .addAll(text(subject.command(), "why-code"), matrix(subject, report));
                 report.matrix().stream()
                         .filter(each -> each.answer() instanceof InductionAnswer.Broken)
                         .findFirst()
-                        .filter(_ -> reasons.getChildren().isEmpty())
                         .ifPresent(each -> show(subject, report, each));
             }
         }
-    }
-
-    private static String unknown(String why, List<String> what) {
-        return "Not yet known: %s.\n%s".formatted(why, String.join("; ", what));
-    }
-
-    private static Label figures(InductionReport report) {
-        return text(
-                "%s problems for the solver, %s; about 10^%d type-correct states"
-                        .formatted(
-                                Words.count(report.problems()),
-                                Words.duration(report.elapsed()),
-                                report.states().toString().length() - 1),
-                "quiet");
-    }
-
-    private static Label head(InductionReport report) {
-        var verdict =
-                switch (report.verdict()) {
-                    case "inductive" ->
-                            report.assumptions().isEmpty()
-                                    ? "Inductive within the bounds"
-                                    : "Inductive within the bounds, with what is assumed below";
-                    case "not-inductive" -> "Not inductive";
-                    default -> "Unknown: not everything was decided";
-                };
-        return text(verdict, "why-name");
     }
 
     private GridPane matrix(Subject subject, InductionReport report) {
@@ -155,7 +124,8 @@ public final class InductionView extends ScrollPane {
             var name = new Label(rows.get(i));
             name.setMinWidth(USE_PREF_SIZE);
             grid.add(name, 0, i + 1);
-            grid.add(initially(report, rows.get(i)), 1, i + 1);
+            var initially = new InductionDocument(report).initially(rows.get(i));
+            grid.add(text(initially.text(), ReasonView.cellStyle(initially.mood())), 1, i + 1);
         }
         for (var cell : report.matrix()) {
             grid.add(
@@ -166,22 +136,10 @@ public final class InductionView extends ScrollPane {
         return grid;
     }
 
-    private static Label initially(InductionReport report, String invariant) {
-        return report.initiation().stream()
-                .filter(each -> each.invariant().equals(invariant))
-                .findFirst()
-                .map(each ->
-                        switch (each.label()) {
-                            case "holds" -> text("holds", "cell-good");
-                            case "broken" -> text("broken", "cell-bad");
-                            default -> text("not yet known", "cell-caution");
-                        })
-                .orElseGet(() -> text("", "quiet"));
-    }
-
     private Button button(Subject subject, InductionReport report, Consecution cell) {
-        var button = new Button(word(cell) + "  " + Words.duration(cell.time()));
-        button.getStyleClass().addAll("matrix-cell", style(cell.answer()));
+        var status = InductionDocument.status(cell.answer());
+        var button = new Button(status.text() + "  " + Words.duration(cell.time()));
+        button.getStyleClass().addAll("matrix-cell", ReasonView.cellStyle(status.mood()));
         button.setMaxWidth(Double.MAX_VALUE);
         button.setOnAction(_ -> show(subject, report, cell));
         buttons.put(cell, button);
@@ -192,23 +150,7 @@ public final class InductionView extends ScrollPane {
     private void show(Subject subject, InductionReport report, Consecution cell) {
         buttons.forEach((each, button) -> button.getStyleClass().remove(SHOWN));
         Optional.ofNullable(buttons.get(cell)).ifPresent(it -> it.getStyleClass().add(SHOWN));
-        show(InductionReasons.of(subject, report, cell));
-    }
-
-    private static String word(Consecution cell) {
-        return switch (cell.answer()) {
-            case InductionAnswer.Holds _ -> "holds";
-            case InductionAnswer.Broken _ -> "broken";
-            case InductionAnswer.Unknown _ -> "not yet known";
-        };
-    }
-
-    private static String style(InductionAnswer answer) {
-        return switch (answer) {
-            case InductionAnswer.Holds _ -> "cell-good";
-            case InductionAnswer.Broken _ -> "cell-bad";
-            case InductionAnswer.Unknown _ -> "cell-caution";
-        };
+        show(Reason.of(subject, new InductionDocument(report).cell(cell)));
     }
 
     private void show(List<Reason> lines) {

@@ -1,17 +1,13 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.induction.InductionRequest;
 import dev.ironwright.invariants.induction.budget.Limits;
 import dev.ironwright.invariants.induction.domain.InductionException;
-import dev.ironwright.protocols.Invariant;
-import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.Bindings;
@@ -27,9 +23,6 @@ import java.util.Optional;
 /// Asks whether chosen invariants are inductive together.
 public final class InductionViewModel {
 
-    private static final long MAX_STATES = 2_000_000;
-
-    private final Services.Induct induct;
     private final Threads threads;
     private final BackgroundJob<String> job;
     private final ReadOnlyObjectWrapper<List<Conjunct>> conjuncts =
@@ -62,8 +55,7 @@ public final class InductionViewModel {
         record Refused(String why) implements State {}
     }
 
-    public InductionViewModel(Services.Induct induct, Threads threads) {
-        this.induct = induct;
+    public InductionViewModel(Threads threads) {
         this.threads = threads;
         job = new BackgroundJob<>(threads);
     }
@@ -86,9 +78,7 @@ public final class InductionViewModel {
     void show(Loaded model) {
         clear();
         conjuncts.set(
-                model.model().claims().stream()
-                        .filter(claim -> claim.is(Invariant.class) || claim.is(Witnessed.class))
-                        .map(ClaimType::name)
+                InductionCheck.candidates(model.model()).stream()
                         .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
                         .toList());
     }
@@ -124,12 +114,7 @@ public final class InductionViewModel {
         var question = question(subject);
         state.set(new State.Working("preparing"));
         job.start(
-                (control, news) ->
-                        induct.decide(
-                                subject.instance(),
-                                question,
-                                control,
-                                (done, of, what) -> news.accept(words(done, of, what))),
+                question::run,
                 words -> state.set(new State.Working(words)),
                 report -> state.set(new State.Done(subject, report)),
                 thrown -> state.set(refused(thrown)));
@@ -140,20 +125,16 @@ public final class InductionViewModel {
         job.control().stop();
     }
 
-    private InductionRequest question(Subject subject) {
+    private InductionCheck question(Subject subject) {
         var there =
                 chosen().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
         var plan = subject.plan();
         var limited =
-                plan.withMaxStates(Math.min(plan.maxStates(), MAX_STATES))
+                plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
                         .withMaxTime(Limits.DEFAULT.time());
-        return new InductionRequest(there, List.of(), Limits.DEFAULT, limited);
-    }
-
-    private static String words(int done, int of, String what) {
-        return of == 0 ? what : "%d of %d  %s".formatted(done, of, what);
+        return new InductionCheck(subject.instance(), there, List.of(), limited);
     }
 
     private State refused(Throwable thrown) {

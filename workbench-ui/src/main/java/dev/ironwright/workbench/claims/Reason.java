@@ -1,16 +1,22 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.Why;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.trace.DisplayedTrace;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// A line of the pane that says why.
 ///
 /// @param trace what the line is about, to be opened
-/// @param history what is drawn in place of the text
+/// @param figure a table or timeline that is drawn instead of the text
 public record Reason(
-        Style style, String text, Optional<DisplayedTrace> trace, Optional<Why.NoOrder> history) {
+        Style style, String text, Optional<DisplayedTrace> trace, Optional<Block> figure) {
 
     /// How a line looks.
     public enum Style {
@@ -35,8 +41,60 @@ public record Reason(
         return new Reason(Style.TEXT, text, Optional.of(trace), Optional.empty());
     }
 
-    /// A drawing of what clients have seen.
-    static Reason of(Why.NoOrder history) {
-        return new Reason(Style.CODE, "", Optional.empty(), Optional.of(history));
+    /// Renders a report as lines, with its conclusion and warnings first.
+    public static List<Reason> of(Subject subject, Document document) {
+        var lines = new ArrayList<Reason>();
+        document.conclusion().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
+        document.warnings().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
+        for (var block : document.body()) {
+            switch (block) {
+                case Block.Heading(var text) -> lines.add(of(Style.HEADING, text));
+                case Block.Text(var mood, var _, var text) -> lines.add(of(style(mood), text));
+                case Block.Items(var label, var items) ->
+                        lines.add(
+                                of(
+                                        Style.TEXT,
+                                        (label.isEmpty() ? "" : label + ": ")
+                                                + String.join(" · ", items)));
+                case Block.Code code -> lines.add(of(Style.CODE, code.text()));
+                case Block.Steps(var text, var _, var trace) ->
+                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                case Block.TraceLink(var _, var text, var trace) ->
+                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                case Block.Table _, Block.History _ ->
+                        lines.add(
+                                new Reason(
+                                        Style.CODE,
+                                        plain(block),
+                                        Optional.empty(),
+                                        Optional.of(block)));
+                case Block.ModelError _ -> lines.add(of(Style.CODE, plain(block)));
+                case Block.Gap _ -> {}
+            }
+        }
+        return lines;
+    }
+
+    /// Renders a report, followed by the command that produces it in a terminal.
+    public static List<Reason> of(Subject subject, Document document, String command) {
+        return of(
+                subject,
+                document.with(
+                        List.of(
+                                new Block.Heading("Equivalent command"),
+                                new Block.Code(Mood.NEUTRAL, 1, command))));
+    }
+
+    private static String plain(Block block) {
+        return String.join("\n", DocumentText.PLAIN.lines(block));
+    }
+
+    private static Style style(Mood mood) {
+        return switch (mood) {
+            case GOOD -> Style.GOOD;
+            case BAD -> Style.BAD;
+            case CAUTION -> Style.CAUTION;
+            case NEUTRAL, WORKING, WAITING -> Style.TEXT;
+        };
     }
 }

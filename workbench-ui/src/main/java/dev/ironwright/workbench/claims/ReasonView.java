@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyField;
 import dev.ironwright.workbench.controls.Panes;
@@ -11,6 +13,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
@@ -21,14 +24,20 @@ import java.util.function.Consumer;
 /// A line that says why, with a button to its trace when it has one.
 public final class ReasonView extends HBox {
 
+    private static final int UNWRAPPED_CELL = 24;
+
     /// @param open shows its trace
     public ReasonView(Reason reason, Consumer<DisplayedTrace> open) {
         setSpacing(8);
         setAlignment(Pos.TOP_LEFT);
-        if (reason.history().isPresent()) {
-            var history = new HistoryView(reason.history().get());
-            HBox.setHgrow(history, Priority.ALWAYS);
-            getChildren().add(history);
+        if (reason.figure().isPresent()) {
+            var block = reason.figure().get();
+            Node figure =
+                    block instanceof Block.History(var history)
+                            ? new HistoryView(history)
+                            : table((Block.Table) block);
+            HBox.setHgrow(figure, Priority.ALWAYS);
+            getChildren().add(figure);
             return;
         }
         switch (reason.style()) {
@@ -63,6 +72,32 @@ public final class ReasonView extends HBox {
                     setAlignment(Pos.CENTER_LEFT);
                     getChildren().addAll(Panes.spacer(), button);
                 });
+    }
+
+    private static Node table(Block.Table table) {
+        var grid = new GridPane(12, 4);
+        for (int row = 0; row < table.rows().size(); row++) {
+            for (var cell : table.rows().get(row)) {
+                var label =
+                        text(
+                                Reason.of(Reason.Style.TEXT, cell.text()),
+                                row == 0 ? "quiet" : cellStyle(cell.mood()));
+                if (cell.text().length() <= UNWRAPPED_CELL) {
+                    label.setMinWidth(USE_PREF_SIZE);
+                }
+                grid.addRow(row, label);
+            }
+        }
+        return grid;
+    }
+
+    static String cellStyle(Mood mood) {
+        return switch (mood) {
+            case GOOD -> "cell-good";
+            case BAD -> "cell-bad";
+            case CAUTION -> "cell-caution";
+            case NEUTRAL, WORKING, WAITING -> "why-text";
+        };
     }
 
     private static Label text(Reason reason, String styleClass) {

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.explore;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
@@ -108,8 +109,10 @@ final class ExploreHead extends HBox {
         name.setText(model.subject().map(subject -> subject.name()).orElse(""));
         place.setText(
                 visits.map(now ->
-                                "Step %d of %d"
-                                        .formatted(now.current().depth(), now.path().size() - 1))
+                                "State %d of %d"
+                                        .formatted(
+                                                TraceTree.number(now.current().depth()),
+                                                now.path().size()))
                         .orElse(""));
         boolean first = visits.filter(now -> now.current().parent().isPresent()).isEmpty();
         restart.setDisable(first);

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.services.Exploration.Standing;
@@ -60,7 +61,7 @@ final class VisitCell extends TreeCell<ExplorationNode> {
     }
 
     private HBox line(ExplorationNode node) {
-        var depth = label(String.valueOf(node.depth()), "step-index");
+        var depth = label(String.valueOf(TraceTree.number(node.depth())), "step-index");
         depth.setMinWidth(18);
         depth.setAlignment(Pos.CENTER_RIGHT);
         var title = label(title(node), "visit-title");

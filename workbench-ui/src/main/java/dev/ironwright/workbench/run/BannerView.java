@@ -1,15 +1,16 @@
 package dev.ironwright.workbench.run;
 
 import dev.ironwright.invariants.report.Mood;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -23,9 +24,14 @@ import java.util.Locale;
 /// The verdict in words, coloured by its kind; always in sight.
 public final class BannerView extends HBox {
 
+    /// Warnings that need more height than this scroll.
+    private static final double WARNINGS_HEIGHT = 60;
+
     private final Label headline = label("banner-headline");
     private final Label detail = label("banner-detail");
     private final Label evidence = label("banner-evidence");
+    private final Label warnings = label("banner-detail");
+    private final ScrollPane warningsPane = new ScrollPane(warnings);
     private final StackPane sign = new StackPane();
     private Mood mood = Mood.NEUTRAL;
 
@@ -41,7 +47,13 @@ public final class BannerView extends HBox {
         setMinHeight(USE_PREF_SIZE);
         sign.setMinWidth(24);
         sign.setAlignment(Pos.CENTER);
-        var texts = new VBox(2, headline, detail, evidence);
+        warnings.setId("banner-warnings");
+        warningsPane.setFitToWidth(true);
+        warningsPane.setMinHeight(USE_PREF_SIZE);
+        warningsPane
+                .prefHeightProperty()
+                .bind(Bindings.min(warnings.heightProperty().add(2), WARNINGS_HEIGHT));
+        var texts = new VBox(2, headline, detail, evidence, warningsPane);
         texts.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(texts, Priority.ALWAYS);
         getChildren().addAll(sign, texts);
@@ -58,9 +70,11 @@ public final class BannerView extends HBox {
         return label;
     }
 
-    private void show(RunSummary summary) {
+    private void show(Banner summary) {
         headline.setText(summary.headline());
         put(detail, summary.detail());
+        warnings.setText(summary.warnings());
+        Panes.show(warningsPane, !summary.warnings().isEmpty());
         put(evidence, summary.evidence());
         evidence.setTooltip(Buttons.tooltip(summary.evidence()));
         getStyleClass()

@@ -1,8 +1,9 @@
 package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.CheckpointException;
+import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.report.Mood;
-import dev.ironwright.invariants.report.RunSummary;
+import dev.ironwright.invariants.report.Words;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;
@@ -13,7 +14,7 @@ import java.util.Optional;
 /// What the banner over the pages says: how the run stands, or what to do next.
 public final class BannerViewModel {
 
-    private final ObjectBinding<RunSummary> words;
+    private final ObjectBinding<Banner> words;
 
     /// @param opened the name of what is open; empty when nothing is
     /// @param hindrance why Run can do nothing now
@@ -22,7 +23,7 @@ public final class BannerViewModel {
             RunViewModel run,
             ObservableValue<String> opened,
             ObservableValue<String> hindrance,
-            ObservableValue<Optional<RunSummary>> instead) {
+            ObservableValue<Optional<Banner>> instead) {
         words =
                 Bindings.createObjectBinding(
                         () -> instead.getValue().orElseGet(() -> ofRun(run, opened, hindrance)),
@@ -33,33 +34,33 @@ public final class BannerViewModel {
                         instead);
     }
 
-    private static RunSummary ofRun(
+    private static Banner ofRun(
             RunViewModel run, ObservableValue<String> opened, ObservableValue<String> hindrance) {
         var summary = say(run, opened, hindrance);
         return run.outdatedProperty().get() ? outdated(summary) : summary;
     }
 
-    public ObjectBinding<RunSummary> words() {
+    public ObjectBinding<Banner> words() {
         return words;
     }
 
-    private static RunSummary say(
+    private static Banner say(
             RunViewModel run, ObservableValue<String> opened, ObservableValue<String> hindrance) {
         return switch (run.stateProperty().get()) {
             case RunState.Idle _ -> idle(opened.getValue(), hindrance.getValue());
             case RunState.Running running -> running(running);
-            case RunState.Finished(var subject, var report, _) -> {
-                var summary = RunSummary.of(subject.name(), subject.after(), report);
-                yield run.foundProperty().get().map(summary::with).orElse(summary);
-            }
+            case RunState.Finished(var subject, _, _) ->
+                    Banner.of(
+                            subject.name(),
+                            subject.document(run.foundProperty().get().orElseThrow()).summary());
             case RunState.Crashed(var subject, CheckpointException why) ->
-                    new RunSummary(
+                    new Banner(
                             Mood.BAD,
                             subject.name() + " cannot be kept, or go on",
                             String.valueOf(why.getMessage()),
                             "");
             case RunState.Crashed(var subject, var thrown) ->
-                    new RunSummary(
+                    new Banner(
                             Mood.BAD,
                             "The search of " + subject.name() + " broke down",
                             "This is a fault of the workbench, not of your model. Please report"
@@ -68,25 +69,25 @@ public final class BannerViewModel {
         };
     }
 
-    private static RunSummary idle(String opened, String hindrance) {
+    private static Banner idle(String opened, String hindrance) {
         if (opened.isEmpty()) {
-            return new RunSummary(
+            return new Banner(
                     Mood.NEUTRAL,
                     "Pick a protocol in the library to begin",
                     "Or open a .java file of your own with Ctrl+O.",
                     "");
         }
         return hindrance.isEmpty()
-                ? new RunSummary(
+                ? new Banner(
                         Mood.NEUTRAL,
                         opened + " is ready",
                         "Press F5 to explore every state it reaches within the bounds at the"
                                 + " right.",
                         "")
-                : new RunSummary(Mood.NEUTRAL, opened + " cannot run yet", hindrance, "");
+                : new Banner(Mood.NEUTRAL, opened + " cannot run yet", hindrance, "");
     }
 
-    private static RunSummary running(RunState.Running running) {
+    private static Banner running(RunState.Running running) {
         var name = running.subject().name();
         var doing =
                 switch (running.pace()) {
@@ -96,20 +97,20 @@ public final class BannerViewModel {
                 };
         var detail =
                 running.latest()
-                        .map(snapshot -> RunSummary.census(snapshot.census()))
+                        .map(snapshot -> SearchStatistics.line(snapshot.census()))
                         .orElse("Preparing the initial states.");
         var mood = running.pace() == RunState.Pace.PAUSED ? Mood.WAITING : Mood.WORKING;
-        return new RunSummary(mood, doing, detail, "");
+        return new Banner(mood, doing, detail, "");
     }
 
     private static String from(Subject subject) {
-        return subject.after().map(it -> " after " + RunSummary.steps(it)).orElse("");
+        return subject.after().map(it -> " after " + Words.steps(it)).orElse("");
     }
 
-    private static RunSummary outdated(RunSummary summary) {
-        return new RunSummary(
+    private static Banner outdated(Banner summary) {
+        return new Banner(
                 Mood.NEUTRAL,
-                summary.headline() + ", before your last changes",
+                "Before your last changes: " + summary.headline(),
                 "Run again to know what is true now.",
                 summary.evidence());
     }

@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.run;
 
-import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.workbench.run.RunState.Pace;
@@ -78,7 +77,8 @@ public final class RunViewModel {
         renew();
         state.set(new RunState.Running(subject, Pace.GOING, Optional.empty()));
         job.start(
-                (control, news) -> search(subject, control, BackgroundJob.snapshots(news)),
+                (control, news) ->
+                        check.check(subject.request(), control, BackgroundJob.snapshots(news)),
                 this::show,
                 answer -> {
                     history.end(answer.report().census());
@@ -86,14 +86,6 @@ public final class RunViewModel {
                     state.set(new RunState.Finished(subject, answer.report(), latest()));
                 },
                 thrown -> state.set(new RunState.Crashed(subject, thrown)));
-    }
-
-    private LivenessReport search(Subject subject, Control control, Progress.Listener listener) {
-        var instance = subject.instance();
-        var plan = subject.plan();
-        return subject.after()
-                .map(execution -> check.after(execution, instance, plan, control, listener))
-                .orElseGet(() -> check.check(instance, plan, control, listener));
     }
 
     /// Pauses a search that goes on, and resumes one that is paused.

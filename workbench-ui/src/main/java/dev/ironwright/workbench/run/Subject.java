@@ -3,6 +3,9 @@ package dev.ironwright.workbench.run;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
@@ -62,6 +65,16 @@ public record Subject(
     /// What names a model, without its folder.
     public static String shortName(String spec) {
         return spec.substring(Math.max(spec.lastIndexOf('/'), spec.lastIndexOf('\\')) + 1);
+    }
+
+    /// Returns the request that checks this subject.
+    public ModelCheck request() {
+        return new ModelCheck(instance, plan, after, Optional.empty());
+    }
+
+    /// Returns the report for a result of [#request].
+    public CheckDocument document(LivenessReport result) {
+        return new CheckDocument(result, model.sources(), after.isPresent());
     }
 
     public String name() {

@@ -3,23 +3,30 @@ package dev.ironwright.workbench.sampling;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
+import dev.ironwright.invariants.internal.estimate.Estimation;
+import dev.ironwright.invariants.internal.generate.Generation;
+import dev.ironwright.invariants.internal.mutate.MutationDocument;
+import dev.ironwright.invariants.internal.mutate.MutationTesting;
+import dev.ironwright.invariants.internal.simulate.Simulation;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.report.Words;
+import dev.ironwright.workbench.claims.Reason;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Sampling;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Estimates and random walks of what is open.
 public final class Samples {
 
-    private static final Duration TIME = Duration.ofSeconds(10);
-
-    private final Sampling sampling;
     private final SamplingViewModel size;
     private final SamplingViewModel walks;
     private final SamplingViewModel mutants;
@@ -28,8 +35,7 @@ public final class Samples {
     private final WalkFormViewModel form =
             new WalkFormViewModel(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE));
 
-    public Samples(Sampling sampling, Threads threads) {
-        this.sampling = sampling;
+    public Samples(Threads threads) {
         size = new SamplingViewModel(threads);
         walks = new SamplingViewModel(threads);
         mutants = new SamplingViewModel(threads);
@@ -80,21 +86,48 @@ public final class Samples {
     ///
     /// @param command the command line that does the same
     public void mutate(Subject subject, String command) {
+        var request =
+                new MutationTesting(subject.model(), subject.instance(), subject.plan().deadlock());
         mutants.ask(
-                "The model itself",
-                (control, progress) -> MutantWords.of(subject, command, control, progress));
+                "Checking the original model",
+                (control, progress) -> {
+                    var result = request.run(control, states(progress), progress, _ -> {});
+                    var document = new MutationDocument(result, subject.model().sources());
+                    return Reason.of(subject, document.full().with(document.trials()), command);
+                });
     }
 
     /// Writes the implementation into this folder, when it does the same as the model.
     ///
     /// @param command the command line that does the same
     public void generate(Subject subject, Path folder, String command) {
+        var output = new Generation.Output(folder, false, false, command);
+        var request =
+                new Generation(
+                        subject.spec(),
+                        subject.model(),
+                        subject.request(),
+                        Set.of(),
+                        Optional.empty(),
+                        output);
         code.ask(
                 "Generating",
-                (control, progress) -> CodeWords.of(subject, folder, command, control, progress));
+                (control, progress) -> {
+                    var result =
+                            request.run(
+                                    control,
+                                    news -> {
+                                        states(progress).on(news);
+                                        if (news instanceof Progress.Ended) {
+                                            progress.accept("Comparing the code with the model");
+                                        }
+                                    });
+                    return Reason.of(subject, result.document(), command);
+                });
     }
 
-    /// Reduces an execution to atomic steps, with its receives and sends in another order each time.
+    /// Reduces an execution to atomic steps, with its receives and sends in another order each
+    /// time.
     public void reduce(Subject subject, Trace trace) {
         long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
         steps.ask("Reducing", (_, _) -> StepWords.of(subject, trace, seed));
@@ -104,25 +137,24 @@ public final class Samples {
     ///
     /// @param command the command line that does the same, with these options
     public void estimate(Subject subject, Function<Map<String, String>, String> command) {
-        var unlimited = subject.plan().maxTime().equals(Plan.Limits.NONE.time());
-        var plan = unlimited ? subject.plan().withMaxTime(TIME) : subject.plan();
-        var limit = Map.of("--max-time", plan.maxTime().toMillis() + "ms");
-        var text = command.apply(unlimited ? Map.of() : limit);
+        var request = new Estimation(subject.instance(), subject.plan(), false);
+        var time = request.plan().maxTime();
+        var text =
+                command.apply(
+                        time.equals(subject.plan().maxTime())
+                                ? Map.of("--max-time", time.toMillis() + "ms")
+                                : Map.of());
         size.ask(
-                "Exploring for " + Words.duration(plan.maxTime()) + ", then with less",
-                (control, progress) ->
-                        SizeWords.of(
-                                sampling.size(
-                                        subject.instance(),
-                                        plan,
-                                        control,
-                                        news -> {
-                                            if (news instanceof Progress.Snapshot snapshot) {
-                                                var found = snapshot.census().distinct();
-                                                progress.accept(Words.count(found) + " states");
-                                            }
-                                        }),
-                                text));
+                "Exploring for " + Words.duration(time) + ", then with smaller bounds",
+                (control, progress) -> {
+                    var result = request.run(control, states(progress));
+                    return Reason.of(subject, new EstimateDocument(result).full(), text);
+                });
+    }
+
+    private static Progress.Listener states(Consumer<String> progress) {
+        return BackgroundJob.snapshots(news ->
+                progress.accept("Exploring: " + Words.count(news.census().distinct(), "state")));
     }
 
     /// Walks as the form says.
@@ -138,15 +170,16 @@ public final class Samples {
                         subject.instance(),
                         subject.plan(),
                         command.apply(WalkFormViewModel.flags(plan)));
+        var request =
+                new Simulation(subject.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
         walks.ask(
-                "Walking",
-                (control, progress) ->
-                        WalkWords.of(
-                                walked,
-                                sampling.walk(
-                                        subject.instance(),
-                                        plan,
-                                        control,
-                                        lengths -> progress.accept(WalkWords.progress(lengths)))));
+                "Simulating",
+                (control, progress) -> {
+                    var result = request.run(control, text -> progress.accept(text.get()));
+                    var document =
+                            new SimulationDocument(
+                                    subject.instance(), subject.model().sources(), result);
+                    return Reason.of(walked, document.full(), walked.command());
+                });
     }
 }

@@ -5,13 +5,8 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.induction.Induction;
-import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.induction.InductionRequest;
-import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
@@ -20,7 +15,8 @@ import dev.ironwright.protocols.model.Instance;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What the window asks of the parts below it. Every call may take long: make it in the background.
+/// What the window asks of the parts below it. Every call may take long: make it in the
+/// background.
 public record Services(
         Shelf shelf,
         Opener opener,
@@ -28,8 +24,6 @@ public record Services(
         WhyNot whyNot,
         Coder coder,
         Explore explore,
-        Induct induct,
-        Sampling sampling,
         Cluster.Starter cluster) {
 
     /// The protocols that come with the workbench.
@@ -55,19 +49,7 @@ public record Services(
     /// Explores a protocol within bounds and decides all of its claims.
     @FunctionalInterface
     public interface Check {
-        LivenessReport check(
-                Instance instance, Plan plan, Control control, Progress.Listener listener);
-
-        /// Explores what can follow an execution, and decides the claims about states.
-        default LivenessReport after(
-                Trace execution,
-                Instance instance,
-                Plan plan,
-                Control control,
-                Progress.Listener listener) {
-            var report = Checker.checkAfter(execution, instance, plan, control, listener);
-            return new LivenessReport(report, List.of(), List.of());
-        }
+        LivenessReport check(ModelCheck request, Control control, Progress.Listener listener);
     }
 
     /// Says what cannot happen in a state, and why.
@@ -88,16 +70,6 @@ public record Services(
         Exploration explore(Instance instance, Plan plan);
     }
 
-    /// Decides whether invariants are inductive.
-    @FunctionalInterface
-    public interface Induct {
-        InductionReport decide(
-                Instance instance,
-                InductionRequest question,
-                Control control,
-                Induction.Listener listener);
-    }
-
     /// The real ones.
     public static Services real() {
         return real(List.of());
@@ -108,12 +80,10 @@ public record Services(
         return new Services(
                 () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),
                 new ModelOpener(classPath),
-                Liveness::check,
+                ModelCheck::run,
                 (instance, state) -> new Stepper(instance).disabled(state),
                 Implementation::of,
                 LiveExploration::new,
-                Induction::decide,
-                new LiveSampling(),
                 LiveCluster::start);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
@@ -59,7 +60,9 @@ final class ComparisonView extends VBox {
                     int step = now.intValue();
                     int steps = Math.max(last(), comparison.last());
                     divergence.setText(
-                            step > steps ? "The same steps" : "They differ from step " + step);
+                            step > steps
+                                    ? "The same steps"
+                                    : "They differ from step " + TraceTree.number(step));
                     divergence.setDisable(step > steps);
                     Panes.show(divergence, step >= 0);
                 });

@@ -1,15 +1,14 @@
 package dev.ironwright.workbench.trace;
 
 import dev.ironwright.explorer.AbstractRun;
-import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.WhyNot;
-import dev.ironwright.protocols.Claim;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.workbench.run.Subject;
 
 import java.util.ArrayList;
@@ -64,7 +63,8 @@ public record DisplayedTrace(
             return verdict;
         }
 
-        /// What the verdict of a stored trace says; that something is reached, when it says nothing known.
+        /// What the verdict of a stored trace says; that something is reached, when it says nothing
+        /// known.
         public static Ending of(String verdict) {
             return Arrays.stream(values())
                     .filter(each -> each.verdict.equals(verdict))
@@ -83,11 +83,14 @@ public record DisplayedTrace(
         };
     }
 
-    /// Everything that a check has to show: how far it comes towards goals that it does not reach, then
+    /// Everything that a check has to show: how far it comes towards goals that it does not
+    /// reach, then
     /// what its report has.
     public static List<DisplayedTrace> of(Subject subject, LivenessReport found) {
         var all = new ArrayList<DisplayedTrace>();
-        found.obstacles().forEach(obstacle -> all.add(farthest(subject, obstacle)));
+        found.obstacles()
+                .forEach(obstacle ->
+                        all.add(of(subject, TitledTrace.of(subject.instance(), obstacle))));
         all.addAll(of(subject, found.report()));
         return all;
     }
@@ -104,79 +107,34 @@ public record DisplayedTrace(
 
     /// The counterexample of a verdict, when it has one.
     public static Optional<DisplayedTrace> of(Subject subject, Verdict verdict) {
-        return switch (verdict) {
-            case Verdict.Violated(var property, var tuple, var trace, var beside) ->
-                    Optional.of(
-                            new DisplayedTrace(
-                                    subject,
-                                    trace,
-                                    Ending.VIOLATED,
-                                    "violates " + property,
-                                    Calls.of(subject.instance()).text(tuple),
-                                    beside,
-                                    OptionalInt.empty()));
-            case Verdict.Deadlock(var trace) ->
-                    Optional.of(
-                            new DisplayedTrace(subject, trace, Ending.DEADLOCKED, "deadlock", ""));
-            case Verdict.Failed(var mistake, var trace) ->
-                    trace.map(there ->
-                            new DisplayedTrace(
-                                    subject,
-                                    there,
-                                    Ending.MISTAKEN,
-                                    "leads to a mistake",
-                                    mistake.what()));
-            case Verdict.NotLive(var property, var _, var lasso) ->
-                    Optional.of(of(subject, property, lasso));
-            case Verdict.BrokenLink(var property, var tuple, var _, var _, var trace) ->
-                    Optional.of(broken(subject, property, tuple, trace));
-            case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Unreached _ -> Optional.empty();
-        };
+        return TitledTrace.of(subject.instance(), verdict).map(it -> of(subject, it));
     }
 
-    /// A behaviour that does for ever what a claim excludes.
-    public static DisplayedTrace of(Subject subject, String property, Lasso lasso) {
+    /// Returns a trace of a report, for display.
+    public static DisplayedTrace of(Subject subject, TitledTrace it) {
         return new DisplayedTrace(
                 subject,
-                lasso.trace(),
-                Ending.NEVER,
-                "evades " + property,
-                goesOn(lasso),
-                Optional.empty(),
-                OptionalInt.of(lasso.loop()));
+                it.trace(),
+                Ending.of(it.verdict()),
+                it.title(),
+                it.detail(),
+                it.beside(),
+                it.loop());
     }
 
-    private static String goesOn(Lasso lasso) {
-        int last = lasso.trace().length() - 1;
-        int round = last - lasso.loop();
-        return lasso.stutters()
-                ? "stops for good in state " + last
-                : "comes to state %d, then goes round a loop of %s for ever"
-                        .formatted(lasso.loop(), round == 1 ? "1 step" : round + " steps");
-    }
-
-    private static DisplayedTrace broken(
-            Subject subject, String property, Claim tuple, Trace trace) {
-        return new DisplayedTrace(
-                subject,
-                trace,
-                Ending.VIOLATED,
-                "violates " + property,
-                Calls.of(subject.instance()).text(tuple));
-    }
-
-    /// A way to where a goal is out of reach.
-    public static DisplayedTrace farthest(Subject subject, GoalObstacle obstacle) {
-        return new DisplayedTrace(
-                subject,
-                obstacle.trace(),
-                Ending.FARTHEST,
-                "does not reach " + obstacle.goal(),
-                String.join("\n", WhyNot.lines(obstacle.disabled())));
-    }
-
-    /// A way to a goal.
+    /// Returns a trace that reaches a goal.
     public static DisplayedTrace reached(Subject subject, String goal, Trace trace) {
-        return new DisplayedTrace(subject, trace, Ending.REACHED, "reaches " + goal, "");
+        return of(subject, TitledTrace.reaching(goal, trace));
+    }
+
+    /// Returns the trace as the terminal prints it, below its title and command.
+    String text() {
+        var lines =
+                new ArrayList<>(List.of(subject.name() + " " + title, detail, subject.command()));
+        lines.removeIf(String::isEmpty);
+        lines.add("");
+        lines.addAll(
+                new TraceText(AnsiStyle.NONE).lines(TraceTree.of(trace, subject.instance()), loop));
+        return String.join("\n", lines) + "\n";
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.workbench.theme.Fonts;
 import dev.ironwright.workbench.theme.Palette;
@@ -7,7 +8,8 @@ import dev.ironwright.workbench.theme.Palette;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
 
-/// Paints what comes again and again: a band behind its steps, a line from the last of them back to
+/// Paints what comes again and again: a band behind its steps, a line from the last of them
+/// back to
 /// the first, and below them words that say so.
 final class LoopPainter {
 
@@ -96,11 +98,11 @@ final class LoopPainter {
                                 ? "nothing more, for ever"
                                 : first == last()
                                         ? "step %d again and again, for ever"
-                                                .formatted(condensed.step(first))
+                                                .formatted(TraceTree.number(condensed.step(first)))
                                         : "steps %d to %d again and again, for ever"
                                                 .formatted(
-                                                        condensed.step(first),
-                                                        condensed.step(last())),
+                                                        TraceTree.number(condensed.step(first)),
+                                                        TraceTree.number(condensed.step(last()))),
                         font,
                         geometry.width() - 2 * Geometry.GUTTER);
         double width = Texts.width(text, font) + 16;

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
 import dev.ironwright.invariants.report.diagram.Sequence.Row;
@@ -79,7 +80,8 @@ final class SequencePainter {
         return y > -geometry.rowHeight() && y < geometry.height() + geometry.rowHeight();
     }
 
-    /// The arrows to paint. Of those that only pass through, a long trace has more than one can follow.
+    /// The arrows to paint. Of those that only pass through, a long trace has more than one can
+    /// follow.
     private List<Arrow> visible(ArrowPainter arrows) {
         var all = sequence.arrows().stream().filter(this::visible).toList();
         var passing = all.stream().filter(it -> passes(it) && !arrows.near(it)).count();
@@ -193,7 +195,9 @@ final class SequencePainter {
             g.setFont(index == selected ? Fonts.strong(11) : Fonts.text(11));
             g.setFill(isFailing(index) ? colours.danger() : colours.muted());
             g.fillText(
-                    String.valueOf(condensed.step(index)), Geometry.GUTTER - 10, geometry.y(index));
+                    String.valueOf(TraceTree.number(condensed.step(index))),
+                    Geometry.GUTTER - 10,
+                    geometry.y(index));
         }
     }
 

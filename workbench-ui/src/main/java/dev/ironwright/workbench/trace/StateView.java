@@ -79,6 +79,7 @@ public final class StateView extends VBox {
         model.cardsProperty().subscribe(_ -> show());
         model.onlyChangesProperty().subscribe(_ -> show());
         chosen.subscribe(_ -> show());
+        sceneProperty().subscribe(_ -> Panes.afterLayout(this, this::reveal));
     }
 
     private void show() {

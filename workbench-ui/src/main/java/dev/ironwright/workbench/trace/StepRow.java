@@ -3,6 +3,7 @@ package dev.ironwright.workbench.trace;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
@@ -88,7 +89,10 @@ public record StepRow(
         var repeating = new StepRow(index, title, host, role, detail, ending, true);
         if (index == last) {
             return repeating.noting(
-                    "↻ back to state " + back + ", and again from step " + (back + 1));
+                    "↻ back to state "
+                            + TraceTree.number(back)
+                            + ", and again from step "
+                            + TraceTree.number(back + 1));
         }
         return index == back + 1 ? repeating.noting("↻ from here on for ever") : repeating;
     }

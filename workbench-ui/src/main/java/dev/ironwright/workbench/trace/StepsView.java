@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace;
 
 import com.google.common.collect.Iterables;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
@@ -139,7 +140,10 @@ final class StepsView extends ListView<StepRow> {
                             repetition.title(),
                             repetition.hosts(steps),
                             steps.get(repetition.first()).role(),
-                            "steps %d to %d".formatted(repetition.first(), repetition.last()),
+                            "steps %d to %d"
+                                    .formatted(
+                                            TraceTree.number(repetition.first()),
+                                            TraceTree.number(repetition.last())),
                             Optional.empty(),
                             false),
                     fold(repetition, Feather.CHEVRON_DOWN, "Show these steps one by one (Enter)"));
@@ -167,7 +171,7 @@ final class StepsView extends ListView<StepRow> {
         }
 
         private Node line(StepRow row, Node... more) {
-            var index = new Label(String.valueOf(row.index()));
+            var index = new Label(String.valueOf(TraceTree.number(row.index())));
             index.getStyleClass().add("step-index");
             index.setMinWidth(24);
             index.setAlignment(Pos.TOP_RIGHT);

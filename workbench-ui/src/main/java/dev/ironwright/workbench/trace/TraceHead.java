@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 
@@ -78,7 +79,11 @@ final class TraceHead extends VBox {
 
     private void tell() {
         int last = model.stepsProperty().get().size() - 1;
-        place.setText("Step %d of %d".formatted(model.selectedProperty().get(), Math.max(0, last)));
+        place.setText(
+                "State %d of %d"
+                        .formatted(
+                                TraceTree.number(model.selectedProperty().get()),
+                                TraceTree.number(Math.max(0, last))));
     }
 
     private void prepareChoice() {

@@ -5,6 +5,7 @@ import com.google.common.primitives.Ints;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.workbench.services.Services;
@@ -115,7 +116,11 @@ public final class TraceViewModel extends WalkProperties {
     void goToFound() {
         var number = Ints.tryParse(wanted.get().strip());
         if (number != null) {
-            select(Math.clamp(number, 0, Math.max(0, steps.get().size() - 1)));
+            select(
+                    Math.clamp(
+                            (long) number - TraceTree.number(0),
+                            0,
+                            Math.max(0, steps.get().size() - 1)));
             return;
         }
         var all = found.get();
@@ -268,7 +273,7 @@ public final class TraceViewModel extends WalkProperties {
 
     /// The trace as plain text; empty when there is none.
     public String text() {
-        return showing.get().map(TraceText::of).orElse("");
+        return showing.get().map(DisplayedTrace::text).orElse("");
     }
 
     private void begin(Optional<DisplayedTrace> now) {

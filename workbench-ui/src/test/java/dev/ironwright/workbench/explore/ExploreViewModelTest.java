@@ -41,8 +41,6 @@ class ExploreViewModelTest {
                 real.whyNot(),
                 real.coder(),
                 real.explore(),
-                real.induct(),
-                real.sampling(),
                 real.cluster());
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Mood;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.workbench.fixtures.Hands;
 import dev.ironwright.workbench.fixtures.Relays;
 
@@ -18,14 +17,17 @@ import java.util.Optional;
 
 class BannerViewModelTest {
 
+    private static final String HOLDS =
+            "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is met.";
+
     private final Hands hands = new Hands();
     private final RunViewModel run =
             new RunViewModel(
-                    (_, _, _, _) -> Relays.decided(Relays.report(new Verdict.Holds())),
+                    (_, _, _) -> Relays.decided(Relays.report(new Verdict.Holds())),
                     hands.threads());
     private final SimpleStringProperty opened = new SimpleStringProperty("");
     private final SimpleStringProperty hindrance = new SimpleStringProperty("");
-    private final ObjectProperty<Optional<RunSummary>> instead =
+    private final ObjectProperty<Optional<Banner>> instead =
             new SimpleObjectProperty<>(Optional.empty());
     private final BannerViewModel banner = new BannerViewModel(run, opened, hindrance, instead);
 
@@ -42,7 +44,7 @@ class BannerViewModelTest {
     @Test
     void whatThePageShowsComesFirst() {
         opened.set("relay");
-        instead.set(Optional.of(new RunSummary(Mood.BAD, "relay evades EverybodyRuns", "", "")));
+        instead.set(Optional.of(new Banner(Mood.BAD, "relay evades EverybodyRuns", "", "")));
         assertEquals("relay evades EverybodyRuns", headline());
         instead.set(Optional.empty());
         assertEquals("relay is ready", headline());
@@ -59,7 +61,7 @@ class BannerViewModelTest {
         assertEquals("Stopping relay", headline());
         hands.work();
         hands.show();
-        assertEquals("relay holds", headline());
+        assertEquals(HOLDS, headline());
         assertEquals(Mood.GOOD, banner.words().get().mood());
     }
 
@@ -69,7 +71,7 @@ class BannerViewModelTest {
         hands.work();
         hands.show();
         run.outdate();
-        assertEquals("relay holds, before your last changes", headline());
+        assertEquals("Before your last changes: " + HOLDS, headline());
         assertEquals(Mood.NEUTRAL, banner.words().get().mood());
     }
 

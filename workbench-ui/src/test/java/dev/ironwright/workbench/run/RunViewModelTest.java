@@ -109,7 +109,7 @@ class RunViewModelTest {
 
     private RunViewModel run(Function<Progress.Listener, Report> search) {
         return new RunViewModel(
-                (_, _, mine, listener) -> {
+                (_, mine, listener) -> {
                     control = Optional.of(mine);
                     return Relays.decided(search.apply(listener));
                 },

@@ -80,7 +80,7 @@ class ClaimsWindowTest {
             window.until("the reason", () -> said(window).contains("witness"));
             window.picture("32-claims-broken");
             assertEquals(Outcome.VIOLATED, outcome(window, "LockedWasTransferred"));
-            assertTrue(said(window).contains("The wrong witness"), () -> said(window));
+            assertTrue(said(window).contains("Wrong witness"), () -> said(window));
             Fx.run(() -> window.appearance().toggle());
             window.picture("33-claims-broken-dark", 2560, 1440);
             window.click(".open-trace");
@@ -131,7 +131,7 @@ class ClaimsWindowTest {
             pick(window, "EverybodyEats");
             window.press(KeyCode.F7);
             checked(window);
-            window.until("the lasso", () -> said(window).contains("And yet it is fair"));
+            window.until("the lasso", () -> said(window).contains("counterexample is fair"));
             window.picture("34-claims-lasso");
             assertEquals(Outcome.VIOLATED, outcome(window, "EverybodyEats"));
             window.click(".open-trace");

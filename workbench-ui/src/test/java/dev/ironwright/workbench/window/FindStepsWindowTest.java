@@ -25,7 +25,7 @@ class FindStepsWindowTest {
             window.focused("#find-steps");
             window.press(KeyCode.DIGIT7);
             window.press(KeyCode.ENTER);
-            assertEquals(7, step(window));
+            assertEquals(6, step(window), "the index of the state numbered 7");
             assertEquals(19, lines(window));
 
             find(window, "acceptor1.promised");

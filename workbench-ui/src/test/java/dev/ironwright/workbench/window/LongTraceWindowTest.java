@@ -100,7 +100,7 @@ class LongTraceWindowTest {
         window.press(KeyCode.DOWN);
         window.press(KeyCode.ENTER);
         window.until("where they differ", () -> window.shows("#divergence"));
-        assertEquals("They differ from step 16", window.text("#divergence"));
+        assertEquals("They differ from step 17", window.text("#divergence"));
         window.click("#divergence");
         assertEquals(16, step(window));
         window.until("both states", () -> window.all(".card-changed").size() == 2);
@@ -121,14 +121,15 @@ class LongTraceWindowTest {
         window.picture("90-selected-text");
         window.press(KeyCode.CONTROL, KeyCode.C);
         assertEquals(
-                "beats violates Short after 42 steps\n"
+                "beats · Violated: Short[a=server0] is false after 42 steps.\n"
+                        + ""
                         + "a=server0 (beats=0, log=[0, 1], entries=2)",
                 Fx.call(() -> Clipboard.getSystemClipboard().getString()));
     }
 
     private static void repeatedStepsAreOneUntilUnfolded(OpenWindow window) {
         assertEquals(5, lines(window));
-        window.clickLine(".steps", "steps 1 to 20");
+        window.clickLine(".steps", "steps 2 to 21");
         assertEquals(20, step(window));
         window.press(KeyCode.DOWN);
         assertEquals(21, step(window));

@@ -89,7 +89,7 @@ class OnwardWindowTest {
             window.await(window.model().run().stateProperty(), OnwardWindowTest::onward);
             window.picture("54-holds-from-here");
             assertTrue(
-                    window.text(".banner-headline").startsWith("Nothing that follows"),
+                    window.text(".banner-headline").contains("reachable from the given trace"),
                     window.text(".banner-headline"));
             var rows = window.model().claims().rowsProperty().get();
             assertTrue(

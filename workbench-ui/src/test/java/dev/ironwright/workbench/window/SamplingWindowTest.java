@@ -22,8 +22,10 @@ class SamplingWindowTest {
             window.press(KeyCode.F8);
             assertEquals(Page.SEARCH, window.model().pageProperty().get());
             var size = window.model().samples().size();
-            window.until("the size", () -> said(size).contains("There are 11 states"));
-            assertTrue(said(size).contains("lastEpoch multiplies the states by 1.2"), said(size));
+            window.until("the size", () -> said(size).contains("Fully explored: 11 states"));
+            assertTrue(
+                    said(size).contains("lastEpoch: from 5 to 6 multiplies the states by 1.2"),
+                    said(size));
             assertTrue(said(size).contains("1. Lower lastEpoch from 6 to 5: 1.2"), said(size));
             assertTrue(said(size).contains("Host.held"), said(size));
             assertTrue(said(size).contains("./ironwright estimate lock"), said(size));

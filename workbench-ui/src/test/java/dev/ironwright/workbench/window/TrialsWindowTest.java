@@ -64,7 +64,7 @@ class TrialsWindowTest {
             window.click("#cancel-sampling");
             var told = told(window, mutants);
             assertTrue(told.contains("killed by"), told);
-            assertTrue(told.contains("not tried since it was interrupted"), told);
+            assertTrue(told.contains("untested because the run was interrupted"), told);
             window.picture("77-mutants");
             assertEquals("", mutants.doingProperty().get());
         }

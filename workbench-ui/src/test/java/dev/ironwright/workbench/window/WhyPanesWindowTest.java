@@ -24,10 +24,10 @@ class WhyPanesWindowTest {
             textBlock =
                     """
                     tuple      | lock:forgets-the-epoch           | | |
-                    witness    | lock:wrong-witness               | | LockedWasTransferred | wrong witness
-                    refinement | two-phase-commit:commits-early   | | RefinesTransactionCommit | cannot do the last step
-                    history    | abd-register:reads-the-future    | | ActsAsOneRegister | No order
-                    lasso      | alternating-bit:unlucky          | | SentIsTaken | And yet it is fair
+                    witness    | lock:wrong-witness               | | LockedWasTransferred | Wrong witness
+                    refinement | two-phase-commit:commits-early   | | RefinesTransactionCommit | not allowed
+                    history    | abd-register:reads-the-future    | | ActsAsOneRegister | No sequential order
+                    lasso      | alternating-bit:unlucky          | | SentIsTaken | counterexample is fair
                     link       | lock:keeps-the-lock | fair=true  | EveryHostGetsTheLock | waits for Grant
                     truncated  | alternating-bit | fair=true      | SentIsTaken | truncated by
                     vacuous    | lock | lastEpoch=1               | EpochGrows | Nothing that it ranges over
@@ -47,7 +47,7 @@ class WhyPanesWindowTest {
                     now -> now.filter(wanted::equals).isPresent());
             window.press(KeyCode.F7);
             window.await(window.model().claims().working(), working -> !working);
-            var words = expected == null ? wanted + " is false of" : expected;
+            var words = expected == null ? wanted + " is false for" : expected;
             window.until("the reason, " + words, () -> said(window).contains(words));
             assertTrue(outcome(window, wanted) != Outcome.HOLDS);
             window.picture("60-" + kind);
@@ -95,7 +95,7 @@ class WhyPanesWindowTest {
             window.picture("63-options-dark");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            assertTrue(window.text(".banner-detail").contains("limit on states"));
+            assertTrue(window.text(".banner-headline").contains("--max-states 100"));
             window.picture("64-limited-dark");
         }
     }

@@ -177,10 +177,13 @@ class WindowTest {
             System.gc();
             Fx.run(() -> window.notices().fault(new IllegalStateException("out of paper")));
             Fx.pulses(2);
-            assertEquals("lock holds", window.text(".banner-headline"));
+            var holds =
+                    "lock · Holds: all 11 states within the bounds satisfy 8 claims,"
+                            + " and 2 goals are met.";
+            assertEquals(holds, window.text(".banner-headline"));
             assertEquals("out of paper", window.text(".notice-fault > .label"));
             Fx.run(() -> window.model().run().outdate());
-            assertEquals("lock holds, before your last changes", window.text(".banner-headline"));
+            assertEquals("Before your last changes: " + holds, window.text(".banner-headline"));
             window.picture("18-notice");
         }
     }

@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Everything that an exploration reached, to be compared with that of another version of a model.
+/// A signature of a model's explored state space, used to detect mutants that are equivalent to
+/// the original model.
 ///
-/// The initial states and the cells say what a model does: two with the same ones are the same.
-///
-/// @param cells of each the hash of its values, which does not depend on the version's classes
+/// @param cells a hash of each evaluated action and its outcome, independent of class identity
 record Behaviour(long distinct, long generated, Set<Long> cells) {
 
     Behaviour {
@@ -30,7 +29,8 @@ record Behaviour(long distinct, long generated, Set<Long> cells) {
         return new Behaviour(report.census().distinct(), report.census().generated(), cells);
     }
 
-    /// A cell as it counts: no matter for which reason it is not enabled.
+    /// The inputs and outcomes of one action evaluation, ignoring why a disabled action is
+    /// disabled.
     private record Answer(
             Optional<HostId> host,
             Object action,
@@ -54,7 +54,7 @@ record Behaviour(long distinct, long generated, Set<Long> cells) {
 
     private record Way(Object next, List<Outcome.Send> sent, Optional<Object> shared) {
 
-        /// A network that keeps everything makes nothing of a packet that is sent twice.
+        /// On a duplicating network, sending a packet twice is the same as sending it once.
         static Way of(Outcome.Move<?> move, Network network) {
             var sent =
                     network == Network.UNORDERED_DUPLICATING

@@ -5,19 +5,19 @@ import dev.ironwright.protocols.model.Mistake;
 
 import java.util.List;
 
-/// What became of a mutant.
+/// The result of checking one mutant of a model.
 public sealed interface MutantOutcome {
 
-    /// What kills in place of a claim, as reports name it.
+    /// The killer that reports name if the mutant deadlocks.
     String DEADLOCK = "deadlock";
 
-    /// What kills when a step, a claim or the setup fails.
+    /// The killer that reports name if a step, a claim or the setup fails.
     String MISTAKE = "error";
 
-    /// A claim is false after so many steps.
+    /// The mutant was killed by a claim that it violates after the given number of steps.
     record ByClaim(String claim, int steps) implements MutantOutcome {}
 
-    /// Goals that the model meets are met in no state.
+    /// The mutant was killed because it cannot reach goals that the original model reaches.
     record ByGoal(List<String> goals) implements MutantOutcome {
 
         public ByGoal {
@@ -25,28 +25,28 @@ public sealed interface MutantOutcome {
         }
     }
 
-    /// Nothing is enabled after so many steps, which is no end.
+    /// The mutant was killed by a deadlock after the given number of steps.
     record ByDeadlock(int steps) implements MutantOutcome {}
 
-    /// A mistake showed while it ran, such as a step that throws.
+    /// The mutant was killed by a runtime error, such as an exception in a step.
     record ByMistake(Mistake mistake) implements MutantOutcome {}
 
-    /// All its states were explored and nothing was found.
+    /// The mutant behaves differently from the original model, but passed a complete check.
     ///
-    /// @param distinct its states
+    /// @param distinct the number of distinct states
     record Survived(long distinct) implements MutantOutcome {}
 
-    /// As [Survived], and every answer and every count is that of the model itself: there is
-    /// nothing to find.
+    /// The mutant is equivalent to the original model within the bounds, so no claim can kill
+    /// it.
     record Same() implements MutantOutcome {}
 
-    /// A limit came first and nothing was found before; nobody knows what would have been.
+    /// The mutant's check reached a limit before finding a violation, so its result is unknown.
     record Stopped(Verdict.Limit limit, long distinct) implements MutantOutcome {}
 
-    /// It is no model, so it says nothing about claims.
+    /// The mutant does not compile or is not a valid model, and is excluded from the score.
     record Uncompilable(String error) implements MutantOutcome {}
 
-    /// Its name in reports.
+    /// Returns the name used in JSON reports.
     default String label() {
         return switch (this) {
             case ByClaim _, ByGoal _, ByDeadlock _, ByMistake _ -> "killed";
@@ -57,7 +57,7 @@ public sealed interface MutantOutcome {
         };
     }
 
-    /// What killed it; nothing when it was not killed.
+    /// Returns the claims or failures that killed the mutant, if any.
     default List<String> killers() {
         return switch (this) {
             case ByClaim(var claim, var _) -> List.of(claim);

@@ -18,18 +18,16 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.mutator.Mutant;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
-/// Explores mutants as the model itself was explored: same bounds, network, claims and limits.
+/// Checks mutants with the same bounds, network and claims as the original model.
 public final class MutantRunner {
 
     private final Behaviour behaviour;
     private final Plan plan;
     private final Instance model;
 
-    /// @param original the model itself, explored
+    /// @param original the result of checking the original model
     /// @param plan the limits for each mutant
     public MutantRunner(Report original, Plan plan) {
         this.behaviour = Behaviour.of(original);
@@ -37,7 +35,7 @@ public final class MutantRunner {
         model = original.instance();
     }
 
-    /// True when claims are content with the model: only then what they notice in a mutant says something.
+    /// Returns whether a model with this verdict is a valid baseline for mutation testing.
     public static boolean isSound(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Holds _ -> true;
@@ -60,32 +58,8 @@ public final class MutantRunner {
         return mutant.model().claiming(claims).within(bounds, network);
     }
 
-    /// Told of the mutants as they are tried.
-    public interface Listener {
-
-        /// This one is next, after so many others.
-        void next(Mutant mutant, int tried);
-
-        /// This one was tried to its end.
-        void tried(Trial trial);
-    }
-
-    /// Tries the mutants in order, until somebody stops it.
-    public List<Trial> run(List<Mutant> mutants, Control control, Listener listener) {
-        var trials = new ArrayList<Trial>();
-        for (var mutant : mutants) {
-            listener.next(mutant, trials.size());
-            var outcome = fate(mutant, control);
-            if (control.stopped()) {
-                return trials;
-            }
-            trials.add(new Trial(mutant, outcome));
-            listener.tried(trials.getLast());
-        }
-        return trials;
-    }
-
-    private MutantOutcome fate(Mutant mutant, Control control) {
+    /// Compiles and checks one mutant.
+    public MutantOutcome check(Mutant mutant, Control control) {
         try {
             return explored(Loader.recompile(model.model(), mutant.sources()), control);
         } catch (LoadException e) {

@@ -9,39 +9,42 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What became of the mutants of a model.
+/// The results of mutation testing for one model.
 ///
-/// @param original the model itself, explored
+/// @param original the result of checking the original model
 /// @param plan the limits for each mutant
-/// @param mutants how many there were to try
-/// @param trials those that were tried
+/// @param mutants the number of mutants selected
+/// @param trials the mutants whose check finished
 public record MutationReport(Report original, Plan plan, int mutants, List<Trial> trials) {
 
     public MutationReport {
         trials = List.copyOf(trials);
     }
 
-    /// Those of which a claim, a goal, a deadlock or a mistake told.
+    /// Returns whether the unmodified model passed its check. If not, no mutant was tested.
+    public boolean originalPasses() {
+        return MutantRunner.isSound(original.verdict());
+    }
+
+    /// Returns the mutants detected by a claim, a goal, a deadlock or an error.
     public List<Trial> killed() {
         return trials.stream().filter(each -> !each.fate().killers().isEmpty()).toList();
     }
 
-    /// Those that nobody noticed.
     public List<Trial> survived() {
         return with(MutantOutcome.Survived.class);
     }
 
-    /// Those of which nothing is known.
+    /// Returns the mutants whose check reached a limit.
     public List<Trial> stopped() {
         return with(MutantOutcome.Stopped.class);
     }
 
-    /// Those that do what the model does.
+    /// Returns the mutants that are equivalent to the original model.
     public List<Trial> same() {
         return with(MutantOutcome.Same.class);
     }
 
-    /// Those that are no models.
     public List<Trial> uncompilable() {
         return with(MutantOutcome.Uncompilable.class);
     }
@@ -50,23 +53,22 @@ public record MutationReport(Report original, Plan plan, int mutants, List<Trial
         return trials.stream().filter(each -> fate.isInstance(each.fate())).toList();
     }
 
-    /// How many mutants count: those that were killed or could have been.
+    /// Returns the denominator of the score, which excludes equivalent and invalid mutants.
     public int counted() {
         return killed().size() + survived().size() + stopped().size();
     }
 
-    /// The part of those that count that was killed; 1 when none counts.
+    /// Returns the fraction of counted mutants that were killed, or 1 if none is counted.
     public double score() {
         return counted() == 0 ? 1 : (double) killed().size() / counted();
     }
 
-    /// True when somebody stopped it.
     public boolean interrupted() {
         return trials.size() < mutants;
     }
 
-    /// What killed which, the deadliest first. A check ends at the first claim that is false, so of
-    /// the others nothing is said.
+    /// Returns the mutants by killer, most kills first. A check stops at its first violation,
+    /// so other claims might kill the same mutant.
     public Map<String, List<Mutant>> kills() {
         var kills = new LinkedHashMap<String, List<Mutant>>();
         for (var trial : killed()) {

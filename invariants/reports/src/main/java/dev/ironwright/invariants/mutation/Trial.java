@@ -2,5 +2,5 @@ package dev.ironwright.invariants.mutation;
 
 import dev.ironwright.protocols.mutator.Mutant;
 
-/// A mutant and what became of it.
+/// A mutant of a model and the result of checking it.
 public record Trial(Mutant mutant, MutantOutcome fate) {}

@@ -1,6 +1,4 @@
-/// Explores the mutants of a model, one after the other, and keeps what became of each.
-///
-/// Start at [MutantRunner].
+/// Checks mutants of a model and records which claims kill them. Start at [MutantRunner].
 @NullMarked
 package dev.ironwright.invariants.mutation;
 

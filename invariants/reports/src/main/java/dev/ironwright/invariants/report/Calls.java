@@ -6,24 +6,23 @@ import dev.ironwright.protocols.model.Labels;
 
 import java.util.List;
 
-/// Writes actions and claims as calls: `Propose(value=A)`, or `Grant`.
+/// Formats actions and claims as calls, such as `Propose(value=A)` or `Grant`.
 ///
-/// @param labels leave out the bounds, which every reader knows
+/// @param labels selects the arguments to show, omitting the model's bounds
 public record Calls(Labels labels) {
 
     public static Calls of(Instance instance) {
         return new Calls(new Labels(instance.bounds().getClass()));
     }
 
-    /// The name and, in parentheses, the parameters.
+    /// Returns the record's name, followed by its arguments in parentheses.
     public String text(Object record) {
         var arguments = arguments(record);
         var name = record.getClass().getSimpleName();
         return arguments.isEmpty() ? name : name + "(" + String.join(", ", arguments) + ")";
     }
 
-    /// The parameters without what changes from state to state: hosts by their names, and nothing
-    /// of what is given whole, such as all hosts.
+    /// Returns the arguments in short form: hosts by name only, and no collections.
     public List<String> names(Object record) {
         return labels.arguments(record).stream()
                 .filter(each -> !(each.value() instanceof Iterable<?>))
@@ -34,7 +33,7 @@ public record Calls(Labels labels) {
                 .toList();
     }
 
-    /// The parameters, each as `name=value`.
+    /// Returns each argument as `name=value`.
     public List<String> arguments(Object record) {
         return labels.arguments(record).stream()
                 .map(each -> each.name() + "=" + ValueText.of(each.value()))

@@ -1,18 +1,14 @@
 package dev.ironwright.invariants.report;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.Multisets;
-
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/// The difference between two states in one part.
+/// One difference between two states: a value that was replaced, added or removed.
 public sealed interface Change {
 
-    /// Where it is, such as `host1.held` or `server0.prepares[client2]`.
+    /// Returns the location of the value, such as `host1.held` or `server0.prepares[client2]`.
     String path();
 
     record Replaced(String path, Tree before, Tree after) implements Change {}
@@ -21,123 +17,52 @@ public sealed interface Change {
 
     record Removed(String path, Tree element) implements Change {}
 
-    /// Everything in which a state differs from another.
+    /// Returns all differences between two states.
     static List<Change> between(Snapshot before, Snapshot after) {
         var changes = new ArrayList<Change>();
-        fields("", before.hosts(), after.hosts(), changes);
-        optional("shared", before.shared(), after.shared(), changes);
-        optional("ghost", before.ghost(), after.ghost(), changes);
-        optional("environment", before.environment(), after.environment(), changes);
-        elements("network", before.packets(), after.packets(), changes);
+        ValueDiff.entries(variables(before), variables(after), "%s")
+                .forEach(part -> collect("", part, changes));
+        ValueDiff.elements(before.packets(), after.packets())
+                .forEach(part -> collect("network", part, changes));
         return List.copyOf(changes);
     }
 
-    /// Everything in which a value differs from another.
+    /// Returns all differences between two values.
     static List<Change> between(String path, Tree before, Tree after) {
         var changes = new ArrayList<Change>();
-        compare(path, before, after, changes);
+        collect(path, new ValueDiff("", "", before, after), changes);
         return List.copyOf(changes);
     }
 
-    private static void compare(String path, Tree before, Tree after, List<Change> to) {
-        if (before.equals(after)) {
-            return;
-        }
-        switch (before) {
-            case Tree.Fields(var old, var words)
-                    when after instanceof Tree.Fields(var now, var _)
-                            && old.keySet().equals(now.keySet())
-                            && (words.isEmpty() || !path.contains(".")) ->
-                    fields(path + ".", old, now, to);
-            case Tree.Variant(var tag, var old)
-                    when after instanceof Tree.Variant(var same, var now)
-                            && tag.equals(same)
-                            && old instanceof Tree.Fields ->
-                    compare(path, old, now, to);
-            case Tree.Group(var old) when after instanceof Tree.Group(var now) ->
-                    elements(path, old, now, to);
-            case Tree.Table(var old) when after instanceof Tree.Table(var now) ->
-                    fields(path, keyed(old), keyed(now), to);
-            case Tree.Sequence(var old) when after instanceof Tree.Sequence(var now) ->
-                    sequence(path, old, now, to);
-            case Tree.Flag _,
-                    Tree.Whole _,
-                    Tree.Text _,
-                    Tree.Fields _,
-                    Tree.Variant _,
-                    Tree.Sequence _,
-                    Tree.Tuple _,
-                    Tree.Group _,
-                    Tree.Table _,
-                    Tree.Opaque _ ->
-                    to.add(new Replaced(path, before, after));
-        }
+    private static Map<String, Tree> variables(Snapshot state) {
+        var all = new LinkedHashMap<>(state.hosts());
+        state.shared().ifPresent(it -> all.put("shared", it));
+        state.ghost().ifPresent(it -> all.put("ghost", it));
+        state.environment().ifPresent(it -> all.put("environment", it));
+        return all;
     }
 
-    private static void fields(
-            String prefix, Map<String, Tree> before, Map<String, Tree> after, List<Change> to) {
-        before.forEach((name, old) -> {
-            var now = after.get(name);
-            if (now == null) {
-                to.add(new Removed(prefix + name, old));
+    private static void collect(String parent, ValueDiff diff, List<Change> to) {
+        var path = parent + diff.selector();
+        var before = diff.before();
+        if (before == null) {
+            to.add(new Added(path, diff.value()));
+        } else if (diff.after() == null) {
+            to.add(new Removed(path, before));
+        } else if (!diff.unchanged()) {
+            var parts = diff.parts();
+            if (parts.isEmpty()
+                    || (diff.hasOwnText() && path.contains("."))
+                    || (diff.content() instanceof Tree.Sequence && isRewritten(parts.getLast()))) {
+                to.add(new Replaced(path, before, diff.value()));
             } else {
-                compare(prefix + name, old, now, to);
+                parts.forEach(part -> collect(path, part, to));
             }
-        });
-        after.forEach((name, now) -> {
-            if (!before.containsKey(name)) {
-                to.add(new Added(prefix + name, now));
-            }
-        });
-    }
-
-    private static void optional(
-            String name, Optional<Tree> before, Optional<Tree> after, List<Change> to) {
-        fields("", named(name, before), named(name, after), to);
-    }
-
-    private static Map<String, Tree> named(String name, Optional<Tree> value) {
-        return value.<Map<String, Tree>>map(tree -> Map.of(name, tree)).orElse(Map.of());
-    }
-
-    private static Map<String, Tree> keyed(List<Tree.Entry> entries) {
-        var keyed = ImmutableMap.<String, Tree>builder();
-        entries.forEach(
-                entry -> keyed.put("[" + ValueText.shown(entry.key()) + "]", entry.value()));
-        return keyed.buildKeepingLast();
-    }
-
-    private static void elements(
-            String path, List<Tree> before, List<Tree> after, List<Change> to) {
-        var old = ImmutableMultiset.copyOf(before);
-        var now = ImmutableMultiset.copyOf(after);
-        Multisets.difference(old, now).forEach(element -> to.add(new Removed(path, element)));
-        Multisets.difference(now, old).forEach(element -> to.add(new Added(path, element)));
-    }
-
-    /// A queue grows at its end and shrinks at its front; other lists change in places.
-    private static void sequence(
-            String path, List<Tree> before, List<Tree> after, List<Change> to) {
-        if (startsWith(after, before)) {
-            after.subList(before.size(), after.size()).forEach(e -> to.add(new Added(path, e)));
-        } else if (endsWith(before, after)) {
-            before.subList(0, before.size() - after.size())
-                    .forEach(element -> to.add(new Removed(path, element)));
-        } else if (before.size() == after.size()) {
-            for (var i = 0; i < before.size(); i++) {
-                compare(path + "[" + i + "]", before.get(i), after.get(i), to);
-            }
-        } else {
-            to.add(new Replaced(path, new Tree.Sequence(before), new Tree.Sequence(after)));
         }
     }
 
-    private static boolean startsWith(List<Tree> list, List<Tree> start) {
-        return list.size() >= start.size() && list.subList(0, start.size()).equals(start);
-    }
-
-    private static boolean endsWith(List<Tree> list, List<Tree> end) {
-        return list.size() >= end.size()
-                && list.subList(list.size() - end.size(), list.size()).equals(end);
+    /// Returns whether a list, given by its last part, was resized other than as a queue.
+    private static boolean isRewritten(ValueDiff last) {
+        return !last.selector().isEmpty() && (last.before() == null || last.after() == null);
     }
 }

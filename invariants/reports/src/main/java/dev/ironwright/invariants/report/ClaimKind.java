@@ -10,7 +10,7 @@ import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
-/// The kind of a claim.
+/// Classifies a model's claims as invariants, goals, liveness properties and so on.
 public enum ClaimKind {
     INVARIANT("invariant"),
     STEP_INVARIANT("step invariant"),
@@ -55,12 +55,12 @@ public enum ClaimKind {
         return claim.is(Final.class) ? FINAL : INVARIANT;
     }
 
-    /// The kind in a word or two.
+    /// Returns the display name.
     public String word() {
         return word;
     }
 
-    /// True when never having been asked means that it claimed nothing.
+    /// Returns whether such a claim is vacuous if a search never evaluates it.
     public boolean mustBeAsked() {
         return switch (this) {
             case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL -> true;
@@ -68,12 +68,12 @@ public enum ClaimKind {
         };
     }
 
-    /// True of a claim about whole behaviours, not about single states or steps.
+    /// Returns whether this is a liveness claim.
     public boolean ofBehaviours() {
         return this == TEMPORAL || this == CHAIN;
     }
 
-    /// True of a claim without which the model is the same.
+    /// Returns whether such a claim can be omitted without changing the model's behaviour.
     public boolean mayBeLeftOut() {
         return this != CONSTRAINT && this != FINAL;
     }

@@ -9,10 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// A packet as a tree. Nothing else in a model looks like one.
+/// The source, destination and message of a packet, extracted from its [Tree] representation.
 public record Envelope(String source, String destination, Tree message) {
 
-    /// The packet, when it is one.
+    /// Returns the packet that the tree represents, or empty if it is another kind of value.
     public static Optional<Envelope> of(Tree tree) {
         return tree instanceof Tree.Fields(var fields, var _)
                         && fields.size() == 3
@@ -23,12 +23,12 @@ public record Envelope(String source, String destination, Tree message) {
                 : Optional.empty();
     }
 
-    /// One message from one host to several.
+    /// Packets with the same source and message, grouped for display.
     ///
-    /// @param copies how many packets there are of it to each of them
+    /// @param copies the number of packets to each destination
     public record Letter(String source, List<String> destinations, Tree message, int copies) {
 
-        /// Such as `Prepare[ballot=1] to acceptor0…2`, when it is clear who sends.
+        /// Formats the packets without their source: `Prepare[ballot=1] to acceptor0…2`.
         public String sent() {
             return ValueText.shown(message) + " to " + HostNames.brief(destinations) + times();
         }
@@ -53,7 +53,7 @@ public record Envelope(String source, String destination, Tree message) {
         }
     }
 
-    /// Packets that differ in nothing but their destinations, together.
+    /// Groups packets that differ only in their destination.
     public static List<Letter> letters(Collection<Tree> packets) {
         var all = LinkedHashMultiset.<Envelope>create();
         packets.forEach(packet -> of(packet).ifPresent(all::add));

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What happened between two states of a [TraceTree].
+/// A step of a [TraceTree], represented independently of the model's classes.
 public sealed interface Event {
 
-    /// An action was taken.
+    /// A step that executes one of the model's actions.
     ///
-    /// @param host who took it; nobody when it is over the shared variables alone
-    /// @param received the packet that was received, when there was one
-    /// @param sent the packets that were sent, in order
+    /// @param host the acting host; empty for an action on shared variables only
+    /// @param received the packet that the action received, if any
+    /// @param sent the packets that the action sent, in order
     record Taken(
             Optional<String> host,
             String action,
@@ -37,15 +37,15 @@ public sealed interface Event {
         }
     }
 
-    /// The network lost a packet.
+    /// A step in which the network drops a packet.
     ///
-    /// @param position its place among the packets from its source to its destination, from 0
+    /// @param position the packet's index in its channel
     record Dropped(Tree packet, int position) implements Event {}
 
-    /// Something else happened that no action does.
+    /// A step of the environment, such as a crash, a partition or a clock tick.
     ///
-    /// @param kind such as `crash`
-    /// @param about to which host, packet or groups of hosts, by name
+    /// @param kind the name used in trace files, such as `crash`
+    /// @param about the affected host, packet or host groups, by field name
     record Happened(String kind, Map<String, Tree> about) implements Event {
 
         public Happened {
@@ -67,7 +67,7 @@ public sealed interface Event {
         }
     }
 
-    /// Something of which a file does not say what it was.
+    /// A step of an imported trace that does not record which action was taken.
     record Untold() implements Event {}
 
     /// A step of this protocol as an event.
@@ -118,7 +118,7 @@ public sealed interface Event {
         return action.getClass().getSimpleName();
     }
 
-    /// Without the bounds, which are the same for all.
+    /// Returns the action's arguments, omitting the model's bounds.
     private static Map<String, Tree> parameters(Action<?> action, Instance instance) {
         return action instanceof Record record
                 ? Maps.filterKeys(
@@ -133,13 +133,30 @@ public sealed interface Event {
                 .anyMatch(each -> BoundsType.isPart(instance.bounds().getClass(), each.getType()));
     }
 
-    /// In a line, such as `host1 Accept` or `the network drops a→b Ack`.
+    /// Like [#words], followed by the packets that the step received and sent.
+    default String withPackets() {
+        var text = new StringBuilder(words());
+        if (this instanceof Taken taken) {
+            taken.received()
+                    .flatMap(Envelope::of)
+                    .ifPresent(it ->
+                            text.append(
+                                    "  received %s from %s"
+                                            .formatted(
+                                                    ValueText.shown(it.message()), it.source())));
+            Envelope.letters(taken.sent()).forEach(it -> text.append("  sent ").append(it.sent()));
+        }
+        return text.toString();
+    }
+
+    /// Describes the step in one line, such as `host1 Accept` or `the network drops a→b Ack`.
     default String words() {
         return switch (this) {
             case Taken(var host, var action, var parameters, var _, var _) ->
                     host.map(name -> name + " ").orElse("") + ValueText.call(action, parameters);
             case Dropped(var packet, var _) -> "the network drops " + ValueText.shown(packet);
-            case Happened _ -> throw new IllegalStateException("it has words of its own");
+            case Happened _ ->
+                    throw new IllegalStateException("Event.Happened must override words()");
             case Untold() -> "a step";
         };
     }

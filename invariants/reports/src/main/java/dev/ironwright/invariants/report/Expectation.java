@@ -25,7 +25,7 @@ public record Expectation(String label, Optional<String> property) {
                     "error");
     private static final List<String> WITH_PROPERTY = List.of("violated", "liveness", "unreached");
 
-    /// The verdicts there are, as one expects them.
+    /// Returns the verdict names that `--expect` accepts.
     public static List<String> labels() {
         return LABELS;
     }
@@ -42,7 +42,7 @@ public record Expectation(String label, Optional<String> property) {
         return new Expectation(parts[0], property);
     }
 
-    /// What the file of a seeded bug says, such as `violated Agreement 7`; nothing when it says nothing.
+    /// Returns the expectation that a variant declares, such as `violated Agreement 7`, if any.
     public static Optional<Expectation> of(Variant variant) {
         return variant.expect()
                 .map(text -> text.split(" "))
@@ -52,7 +52,7 @@ public record Expectation(String label, Optional<String> property) {
                                 : of(words[0]));
     }
 
-    /// Refuses a claim that the model has not: a misspelt one would never be found.
+    /// Rejects a claim name that the model does not declare, since it could never match.
     public void checkAgainst(Model model) {
         var known = ModelWords.properties(model);
         property.filter(name -> !known.contains(name))
@@ -80,7 +80,7 @@ public record Expectation(String label, Optional<String> property) {
         };
     }
 
-    /// A verdict as one would expect it.
+    /// Formats a verdict in the syntax of `--expect`.
     public static String found(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Violated(var property, var _, var _, var _) -> "violated:" + property;

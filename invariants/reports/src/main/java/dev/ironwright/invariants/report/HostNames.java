@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.regex.Pattern;
 
-/// Names of hosts in short: `acceptor0…2` for three hosts in a row.
+/// Abbreviates lists of host names: three consecutive acceptors become `acceptor0…2`.
 public final class HostNames {
 
     private static final int NO_PLACE = -1;
@@ -15,7 +15,7 @@ public final class HostNames {
 
     private HostNames() {}
 
-    /// Hosts of one role with places in a row.
+    /// A range of hosts with the same role and consecutive indices.
     private record Run(String role, int first, int last) {
 
         static Run of(String name) {
@@ -40,7 +40,7 @@ public final class HostNames {
         }
     }
 
-    /// The names in the order given, three or more in a row as one.
+    /// Joins the names in order, abbreviating ranges of three or more.
     public static String brief(Collection<String> names) {
         var runs = new ArrayList<Run>();
         for (var name : names) {

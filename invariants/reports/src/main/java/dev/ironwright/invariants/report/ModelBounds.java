@@ -22,9 +22,9 @@ public record ModelBounds(Instance instance) {
         LAST_TICK
     }
 
-    /// One bound.
+    /// A constraint, step constraint or clock limit that truncates the search.
     ///
-    /// @param assumption its text, if the model declares it as a deliberate assumption
+    /// @param assumption the justification, if the model declares the bound as deliberate
     public record Bound(Kind kind, String name, Optional<String> assumption) {}
 
     /// Returns every bound in force.

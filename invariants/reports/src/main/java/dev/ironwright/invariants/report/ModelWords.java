@@ -23,32 +23,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Writes models, bounds and claims in words.
+/// Lists a model's claims by kind, and formats its bounds and claim arguments for reports.
 public final class ModelWords {
 
     private ModelWords() {}
 
-    /// What is said to be true always: invariants of states and of steps.
+    /// Returns the names of the safety and liveness claims.
     public static List<String> invariants(Model model) {
         return names(model, kind -> kind.mayBeLeftOut() && kind != ClaimKind.GOAL);
     }
 
-    /// What is said to be true somewhere.
+    /// Returns the names of the reachability goals.
     public static List<String> goals(Model model) {
         return names(model, kind -> kind == ClaimKind.GOAL);
     }
 
-    /// What is said to happen sooner or later.
+    /// Returns the names of the liveness claims.
     public static List<String> temporal(Model model) {
         return names(model, ClaimKind::ofBehaviours);
     }
 
-    /// What bounds the search.
+    /// Returns the names of the state constraints.
     public static List<String> constraints(Model model) {
         return names(model, kind -> kind == ClaimKind.CONSTRAINT);
     }
 
-    /// Added to “within the bounds” where constraints bound the search, too.
+    /// Returns the phrase that follows “within the bounds” if constraints pruned the search.
     public static String constrained(List<String> constraints) {
         return switch (constraints.size()) {
             case 0 -> "";
@@ -57,7 +57,7 @@ public final class ModelWords {
         };
     }
 
-    /// All of these, which are what a check can be restricted to.
+    /// Returns the names of the claims that `--property` can select.
     public static List<String> properties(Model model) {
         return names(model, ClaimKind::mayBeLeftOut);
     }
@@ -86,12 +86,12 @@ public final class ModelWords {
         return BoundsType.setting(value);
     }
 
-    /// True when packets travel in this model.
+    /// Returns whether any action of the model receives messages.
     public static boolean hasMessages(Model model) {
         return model.actions().stream().anyMatch(action -> action.message().isPresent());
     }
 
-    /// The claim that does not hold with its tuple, such as `MutualExclusion[a=host0, b=host2]`.
+    /// Formats a claim with its arguments, such as `MutualExclusion[a=host0, b=host2]`.
     public static String tuple(Claim claim, Instance instance) {
         var tuple = tupleOf(claim, instance);
         var name = claim.getClass().getSimpleName();
@@ -102,8 +102,8 @@ public final class ModelWords {
                         .collect(joining(", ", name + "[", "]"));
     }
 
-    /// The tuple in short: a host stands for its state; what there is one of, such as the bounds, the environment
-    /// or all hosts, goes without saying.
+    /// Returns the arguments that identify an instance of a claim. Hosts appear by name, and
+    /// arguments with only one possible value, such as the bounds, are omitted.
     public static Map<String, Object> tupleOf(Claim claim, Instance instance) {
         var tuple = new LinkedHashMap<String, Object>();
         for (var component : Records.components(claim.getClass())) {

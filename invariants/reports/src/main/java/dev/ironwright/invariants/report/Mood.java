@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report;
 
-/// Whether a message is good or bad news; decides its colour.
+/// The severity or status of a message, which determines its colour and icon.
 public enum Mood {
     NEUTRAL,
     WORKING,

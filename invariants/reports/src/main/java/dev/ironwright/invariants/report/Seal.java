@@ -5,9 +5,8 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/// A checksum in a text, by which a command knows what it wrote from what somebody changed since.
-///
-/// Line ends do not count, since version control may change them.
+/// Embeds a checksum in a generated text file, so that a command can detect user edits before
+/// overwriting it. Line endings are ignored, because version control may convert them.
 public final class Seal {
 
     private static final String ZEROS = "00000000";
@@ -19,21 +18,21 @@ public final class Seal {
 
     private Seal() {}
 
-    /// The text with a seal in its first JSON object that begins so.
+    /// Inserts the checksum as a JSON member after the first occurrence of `beginning`.
     public static String inJson(String beginning, String text) {
         int at = text.indexOf(beginning) + beginning.length();
         var sum = "\"ironwright-checksum\":\"" + ZEROS + "\",";
         return filled(text.substring(0, at) + sum + text.substring(at));
     }
 
-    /// The text with a seal in a remark at its end.
+    /// Appends the checksum as a `#` comment.
     public static String inRemark(String text) {
         return filled(without(text) + "# ironwright-checksum: " + ZEROS + "\n");
     }
 
-    /// The text with a seal in a remark at its end.
+    /// Appends the checksum as a comment.
     ///
-    /// @param remark a line that its language ignores, with `%s` for the seal
+    /// @param remark a comment line in the file's syntax, with `%s` for the checksum
     public static String in(String text, String remark) {
         return filled(text + remark.formatted("ironwright-checksum: " + ZEROS) + "\n");
     }
@@ -42,14 +41,14 @@ public final class Seal {
         return SUM.matcher(text).replaceFirst("$1" + sum(text));
     }
 
-    /// True of a text that has a seal, and that nobody changed since.
+    /// Returns whether the text contains a checksum that matches its contents.
     public static boolean isWhole(String text) {
         var found = SUM.matcher(text);
         return found.find()
                 && found.group(2).equals(sum(SUM.matcher(text).replaceFirst("$1" + ZEROS)));
     }
 
-    /// The text as it was before it had a seal.
+    /// Returns the text without its checksum.
     public static String without(String text) {
         return WHOLE.matcher(text).replaceFirst("");
     }

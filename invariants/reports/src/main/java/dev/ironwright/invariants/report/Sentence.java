@@ -1,20 +1,20 @@
 package dev.ironwright.invariants.report;
 
-/// A sentence whose first words say whether it is good news.
+/// A verdict or warning whose opening words are coloured by severity.
 ///
-/// @param lead the first words with what follows them, such as `Violated: `; may be coloured
-/// @param text the rest
+/// @param lead the opening words with their separator, such as `Violated: `
+/// @param text the rest of the message
 public record Sentence(Mood mood, String lead, String text) {
 
-    static Sentence good(String lead, String text) {
+    public static Sentence good(String lead, String text) {
         return new Sentence(Mood.GOOD, lead, text);
     }
 
-    static Sentence careful(String lead, String text) {
+    public static Sentence careful(String lead, String text) {
         return new Sentence(Mood.CAUTION, lead, text);
     }
 
-    static Sentence bad(String lead, String text) {
+    public static Sentence bad(String lead, String text) {
         return new Sentence(Mood.BAD, lead, text);
     }
 

@@ -19,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A state of the whole system as trees.
+/// A global state whose values are [Tree]s, so that it can be displayed without the model's
+/// classes.
 ///
-/// @param hosts by name, in the order of the setup
-/// @param network a set where packets are kept, packets with their numbers where delivery consumes,
-///     sequences by source and destination where it keeps order too
-/// @param environment what has happened to the hosts, where the model has faults or clocks
+/// @param hosts the state of each host by name, in declaration order
+/// @param network a set of packets for a duplicating network, a count per packet for a
+///   non-duplicating one, or a queue per channel for an ordered one
+/// @param environment the fault and clock state, if the model has faults or clocks
 public record Snapshot(
         Map<String, Tree> hosts,
         Tree network,
@@ -36,13 +37,12 @@ public record Snapshot(
         hosts = ImmutableMap.copyOf(hosts);
     }
 
-    /// A state of a system in which nothing goes wrong.
+    /// Creates a state without faults or clocks.
     public Snapshot(
             Map<String, Tree> hosts, Tree network, Optional<Tree> shared, Optional<Tree> ghost) {
         this(hosts, network, shared, ghost, Optional.empty());
     }
 
-    /// The trees of a state.
     public static Snapshot of(GlobalState state, Network kind) {
         return new Snapshot(
                 state.hosts().stream()
@@ -96,7 +96,7 @@ public record Snapshot(
         return new Tree.Whole(BigInteger.valueOf(value));
     }
 
-    /// Every packet in the network, as often as it is there.
+    /// Returns the packets in flight, with one element per copy.
     public List<Tree> packets() {
         return switch (network) {
             case Tree.Group(var elements) -> elements;

@@ -6,19 +6,19 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A trace as trees: states, and what happened between them.
+/// A trace whose values are [Tree]s, so that it can be stored and displayed without the model's
+/// classes.
 ///
-/// @param later the events with the state that each led to
+/// @param later each step with its resulting state
 public record TraceTree(Snapshot initial, List<Moment> later) {
 
-    /// An event and the state after it.
+    /// One step of a trace and its resulting state.
     public record Moment(Event event, Snapshot after) {}
 
     public TraceTree {
         later = List.copyOf(later);
     }
 
-    /// The trees of a trace of this protocol.
     public static TraceTree of(Trace trace, Instance instance) {
         var network = instance.setup().network();
         var later = new ArrayList<Moment>();
@@ -31,12 +31,19 @@ public record TraceTree(Snapshot initial, List<Moment> later) {
         return new TraceTree(Snapshot.of(trace.initial(), network), later);
     }
 
+    /// Returns the number under which the state with this index is displayed. States are
+    /// numbered from 1, as in `--from` and `--picture`, and a step has the number of the state
+    /// it leads to.
+    public static int number(int index) {
+        return index + 1;
+    }
+
     /// The number of states.
     public int length() {
         return later.size() + 1;
     }
 
-    /// The state before the event at this place, from 0.
+    /// Returns the state before the step with this zero-based index.
     public Snapshot before(int place) {
         return place == 0 ? initial : later.get(place - 1).after();
     }

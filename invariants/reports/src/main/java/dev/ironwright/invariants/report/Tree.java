@@ -14,16 +14,16 @@ public sealed interface Tree {
 
     record Flag(boolean value) implements Tree {}
 
-    /// A whole number.
+    /// An integer of any size.
     record Whole(BigInteger value) implements Tree {}
 
-    /// Text, the name of an enum's constant, or the name of a host.
+    /// A string, an enum constant or a host name.
     record Text(String value) implements Tree {}
 
-    /// A record.
+    /// The components of a Java record, by name.
     ///
-    /// @param fields in the order of the header
-    /// @param words what it calls itself, when its class says so; no part of the value
+    /// @param fields the components in declaration order
+    /// @param words the result of a custom `toString`, which equality ignores
     record Fields(Map<String, Tree> fields, Optional<String> words) implements Tree {
 
         public Fields {
@@ -40,14 +40,14 @@ public sealed interface Tree {
             return fields.hashCode();
         }
 
-        /// Without the words, so that it is equal when the fields are.
+        /// Omits `words`, so that equal values have equal text.
         @Override
         public String toString() {
             return fields.toString();
         }
     }
 
-    /// One of several kinds of record, or of a value that may be absent.
+    /// A tagged value: a message, a case of a sealed type, or an `Optional`.
     record Variant(String tag, Tree value) implements Tree {}
 
     record Sequence(List<Tree> elements) implements Tree {
@@ -57,7 +57,7 @@ public sealed interface Tree {
         }
     }
 
-    /// A fixed number of values of different kinds.
+    /// A fixed-length list of values that may have different types.
     record Tuple(List<Tree> elements) implements Tree {
 
         public Tuple {
@@ -65,9 +65,9 @@ public sealed interface Tree {
         }
     }
 
-    /// A set.
+    /// A set of values.
     ///
-    /// @param elements each once, in a fixed order
+    /// @param elements the distinct elements, in canonical order
     record Group(List<Tree> elements) implements Tree {
 
         public Group {
@@ -75,9 +75,9 @@ public sealed interface Tree {
         }
     }
 
-    /// A map.
+    /// A map from values to values.
     ///
-    /// @param entries one for each key, in a fixed order of the keys
+    /// @param entries one entry per key, in canonical key order
     record Table(List<Entry> entries) implements Tree {
 
         public Table {
@@ -88,6 +88,6 @@ public sealed interface Tree {
     /// A key and its value.
     record Entry(Tree key, Tree value) {}
 
-    /// A value of a class that is none of the above, known by its text alone.
+    /// A value of an unsupported class, represented only by its `toString`.
     record Opaque(String text) implements Tree {}
 }

@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Turns values of a model into trees.
+/// Converts a model's Java values to their class-independent [Tree] representation.
 public final class Trees {
 
-    /// Nothing, as the value of a variant without fields.
+    /// The payload of a variant without fields.
     private static final Tree UNIT = new Tree.Tuple(List.of());
 
-    /// Any order will do that depends on the values alone.
+    /// An arbitrary order that depends only on the values.
     private static final Comparator<Tree> ORDER =
             Comparator.<Tree, Integer>comparing(tree -> tree instanceof Tree.Whole ? 0 : 1)
                     .thenComparing(Trees::number)
@@ -33,7 +33,6 @@ public final class Trees {
 
     private Trees() {}
 
-    /// The tree of a value.
     public static Tree of(@Nullable Object value) {
         return switch (value) {
             case null -> new Tree.Opaque("null");
@@ -77,17 +76,17 @@ public final class Trees {
                 : fields;
     }
 
-    /// What a record calls itself, when it does so in another way than records do.
+    /// Returns the result of the record's `toString`, if it overrides the default format.
     private static Optional<String> ownWords(Record record) {
         return isPlain(record) ? Optional.empty() : Optional.of(record.toString());
     }
 
-    /// True of a record that prints as records do, so that its fields may be shown instead.
+    /// Returns whether the record's `toString` has the default format.
     public static boolean isPlain(Record record) {
         return record.toString().startsWith(record.getClass().getSimpleName() + "[");
     }
 
-    /// True when the class does not follow from where the value stands.
+    /// Returns whether a value needs a tag, because its declared type has several cases.
     private static boolean isOneOfSeveral(Class<?> type) {
         return Message.class.isAssignableFrom(type)
                 || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);

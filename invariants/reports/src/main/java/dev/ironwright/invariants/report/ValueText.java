@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.Map;
 
-/// Writes values on one line.
+/// Formats a model's values as single lines of text.
 public final class ValueText {
 
-    /// Marks that turn the text around them, and the byte-order mark.
+    /// Bidirectional control characters and the byte-order mark.
     private static final String DIRECTIONS =
             "\\x{061C}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}\\x{FEFF}";
 
     private ValueText() {}
 
-    /// A value of a model as a person writes it; a host is followed by its state.
+    /// Formats a value. A host is shown with its state.
     public static String of(@Nullable Object value) {
         return value instanceof At<?>(var id, var state)
                 ? id + " " + of(state)
@@ -32,7 +32,7 @@ public final class ValueText {
                 : of(value);
     }
 
-    /// As a person writes it: `{1, 2}`, `(x=1, y=2)`, `host0→host1 Transfer[epoch=2]`.
+    /// Formats a tree: `{1, 2}`, `(x=1, y=2)` or `host0→host1 Transfer[epoch=2]`.
     public static String shown(Tree tree) {
         return text(tree);
     }

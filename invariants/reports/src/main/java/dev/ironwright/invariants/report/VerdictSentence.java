@@ -1,141 +1,173 @@
 package dev.ironwright.invariants.report;
 
 import static dev.ironwright.invariants.report.Words.count;
-import static dev.ironwright.invariants.report.Words.list;
 
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Order;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.Program;
+import dev.ironwright.protocols.Claim;
 
-import java.util.List;
+import java.util.Optional;
 
-/// A verdict as a sentence.
-public record VerdictSentence(Report report) {
+/// Describes the verdict of a check, for the terminal, the window, JUnit and CI reports.
+///
+/// @param continued whether the search started at the end of a given trace
+public record VerdictSentence(Report report, boolean continued) {
 
-    /// The sentence, which says no more than was found.
+    public VerdictSentence(Report report) {
+        this(report, false);
+    }
+
+    /// Returns the headline followed by its qualifications.
     public Sentence all() {
+        var headline = headline();
+        return new Sentence(headline.mood(), headline.lead(), headline.text() + qualifications());
+    }
+
+    /// Returns the verdict in one sentence.
+    public Sentence headline() {
         return switch (report.verdict()) {
             case Verdict.Holds() ->
-                    Sentence.good("Holds: ", "all " + states() + " " + satisfied() + "." + edge());
-            case Verdict.HoldsWithin within when within.limit() == Verdict.Limit.CONSTRAINT ->
+                    Sentence.good("Holds: ", "all " + states() + " " + satisfied() + ".");
+            case Verdict.HoldsWithin within ->
                     Sentence.careful(
                             "No violation ",
-                            "in the " + states() + "; " + stopped(within.limit()) + "." + edge());
-            case Verdict.HoldsWithin(var limit, var depth, var unreached) ->
-                    Sentence.careful(
-                            "No violation ",
-                            within(depth)
-                                    + "; "
-                                    + stopped(limit)
-                                    + goalsSoFar(unreached)
-                                    + "."
-                                    + edge());
-            case Verdict.Violated violated -> violated(violated);
+                            explored(within) + "; " + stopped(within.limit()) + ".");
+            case Verdict.Violated violated ->
+                    Sentence.bad(
+                            "Violated: ",
+                            violation(violated)
+                                    + Edge.beyond(report.remarks().edge().beyond())
+                                    + ".");
             case Verdict.NotLive(var _, var tuple, var lasso) ->
                     Sentence.bad(
                             "Not live: ",
-                            ModelWords.tuple(tuple, report.instance())
-                                    + " may never come true: "
-                                    + evading(lasso)
-                                    + bounds().assumptions());
+                            name(tuple)
+                                    + " is violated by a behaviour that "
+                                    + ending(lasso)
+                                    + ".");
             case Verdict.BrokenLink(var _, var tuple, var link, var why, var _) ->
                     Sentence.bad(
                             "Broken chain: ",
-                            ModelWords.tuple(tuple, report.instance())
-                                    + " in its link “"
-                                    + link
-                                    + "”: "
-                                    + why
-                                    + "."
-                                    + bounds().assumptions());
+                            "%s fails at link “%s”: %s.".formatted(name(tuple), link, why));
             case Verdict.Deadlock(var trace) ->
                     Sentence.bad(
                             "Deadlock: ",
-                            where(trace.length())
-                                    + " no action is enabled, and no Final says that this is an"
-                                    + " end."
-                                    + deadlockNotes(report));
+                            where(trace)
+                                    + " no action is enabled, and the state is not declared"
+                                    + " Final.");
             case Verdict.Unreached(var goals) ->
-                    Sentence.bad(
+                    new Sentence(
+                            continued ? Mood.CAUTION : Mood.BAD,
                             "Not reached: ",
-                            list(goals)
-                                    + (goals.size() == 1 ? " is" : " are")
-                                    + " true in none of the "
-                                    + states()
-                                    + "."
-                                    + edge());
+                            "%s %s true in none of the %s."
+                                    .formatted(
+                                            Words.list(goals),
+                                            goals.size() == 1 ? "is" : "are",
+                                            states()));
             case Verdict.Failed(var mistake, var _) ->
                     Sentence.bad("Error: ", mistake.what() + ".");
         };
     }
 
-    private Sentence violated(Verdict.Violated verdict) {
-        var steps = verdict.trace().length() - 1;
-        var beyond = Edge.beyond(report.remarks().edge().beyond()) + ".";
-        var says =
-                verdict.beside()
-                        .map(beside ->
-                                verdict.property()
-                                        + " is no refinement: "
-                                        + (beside.beginsWrong()
-                                                ? "this initial state stands for none of the"
-                                                        + " specification's."
-                                                : "the specification cannot do step "
-                                                        + steps
-                                                        + beyond))
-                        .orElseGet(() ->
-                                ModelWords.tuple(verdict.tuple(), report.instance())
-                                        + " is false "
-                                        + where(verdict.trace().length())
-                                        + beyond);
-        return Sentence.bad("Violated: ", says);
+    /// Returns the bounds, assumptions and remedies, as sentences that each follow a space.
+    public String qualifications() {
+        return switch (report.verdict()) {
+            case Verdict.Holds _, Verdict.Unreached _ ->
+                    (continued ? " Other states and liveness claims were not checked." : "")
+                            + pruning();
+            case Verdict.HoldsWithin(var limit, var _, var goals) ->
+                    " This is not a proof."
+                            + remedy(limit)
+                            + (goals.isEmpty()
+                                    ? ""
+                                    : " Goals not reached so far: " + Words.list(goals) + ".")
+                            + pruning();
+            case Verdict.NotLive _, Verdict.BrokenLink _ -> bounds().assumptions();
+            case Verdict.Deadlock _ -> faultNote() + bounds().afterSearch();
+            case Verdict.Violated _, Verdict.Failed _ -> "";
+        };
     }
 
-    /// The same for what was found after the first violation.
+    /// Describes a result that `--keep-going` found after the first violation.
     public Sentence further() {
         return report.verdict() instanceof Verdict.HoldsWithin(var limit, var _, var _)
                 ? Sentence.careful(
-                        "Not all was explored: ",
-                        stopped(limit) + ", so other claims may break, too.")
+                        "Incomplete search: ",
+                        stopped(limit) + ", so other claims may also be violated." + remedy(limit))
                 : all();
     }
 
-    /// What there is to say of the claims that did not break, when the search kept going.
-    public String rest() {
-        return report.verdict().counterexample().isPresent() && report.exploredAll()
-                ? "Nothing else is wrong in any of the " + states() + "." + edgeOnce()
-                : "";
+    /// Confirms that a complete `--keep-going` search found no other violation.
+    public Optional<Sentence> rest() {
+        if (!report.plan().keepsGoing()
+                || report.verdict().counterexample().isEmpty()
+                || !report.exploredAll()) {
+            return Optional.empty();
+        }
+        boolean qualified =
+                report.remarks().further().stream().anyMatch(Verdict.Unreached.class::isInstance);
+        return Optional.of(
+                new Sentence(
+                        Mood.NEUTRAL,
+                        "",
+                        "No other violation in the "
+                                + states()
+                                + "."
+                                + (qualified ? "" : pruning())));
     }
 
-    private String evading(Lasso lasso) {
-        if (lasso.stutters()) {
-            return "the behaviour may stop " + where(lasso.trace().length()) + ".";
+    /// Returns a clause that explains why a limit left a claim undecided.
+    public static String cause(Verdict.Limit limit) {
+        return switch (limit) {
+            case DEPTH -> "the search reached its depth limit";
+            case STATES -> "the search reached its state limit";
+            case TIME -> "the search reached its time limit";
+            case MEMORY -> "the search ran out of memory";
+            case DISK -> "the disk was full";
+            case CANCELLED -> "the search was cancelled";
+            case CONSTRAINT -> "a bound truncates some behaviours";
+        };
+    }
+
+    private String violation(Verdict.Violated verdict) {
+        if (verdict.beside().isEmpty()) {
+            return name(verdict.tuple()) + " is false " + where(verdict.trace());
         }
+        int last = TraceTree.number(verdict.trace().length() - 1);
+        return "%s is not a refinement: the specification does not allow %s"
+                .formatted(
+                        verdict.property(),
+                        verdict.beside().get().beginsWrong()
+                                ? "this initial state"
+                                : "step " + last);
+    }
+
+    private String name(Claim tuple) {
+        return ModelWords.tuple(tuple, report.instance());
+    }
+
+    private static String ending(Lasso lasso) {
         long steps = lasso.trace().length() - 1L - lasso.loop();
-        return "the behaviour may go on for ever without it, round a loop of %s."
-                .formatted(count(steps, "step"));
+        return lasso.stutters()
+                ? "stops " + where(lasso.trace())
+                : "repeats a loop of %s forever".formatted(count(steps, "step"));
     }
 
     private String states() {
         var constraints =
                 report.remarks().edge().leftOut().stream().map(Edge.LeftOut::constraint).toList();
         return count(report.census().distinct(), "state")
+                + (continued ? " reachable from the given trace" : "")
                 + " within the bounds"
                 + ModelWords.constrained(constraints);
     }
 
-    /// A goal that was not reached has told of it.
-    private String edgeOnce() {
-        boolean told =
-                report.remarks().further().stream().anyMatch(it -> it instanceof Verdict.Unreached);
-        return told ? "" : edge();
-    }
-
-    private String edge() {
+    private String pruning() {
         var words = report.remarks().edge().words();
         return (words.isEmpty() ? "" : " " + words) + bounds().afterSearch();
     }
@@ -144,82 +176,79 @@ public record VerdictSentence(Report report) {
         return new ModelBounds(report.instance());
     }
 
-    /// Explains why possible faults do not count, and names the bounds that may disable actions.
-    static String deadlockNotes(Report report) {
+    private String faultNote() {
         var setup = report.instance().setup();
         var faults = setup.faults();
         boolean faulty =
                 setup.network().loses()
                         || faults.drops() + faults.duplicates() + faults.partitions() > 0
                         || faults.crashes().stream().anyMatch(crashes -> crashes.most() > 0);
-        return (faulty ? " A possible fault does not count as progress." : "")
-                + new ModelBounds(report.instance()).afterSearch();
+        return faulty ? " A possible fault does not count as progress." : "";
     }
 
     private String satisfied() {
         var model = report.instance().model();
-        var invariants = ModelWords.invariants(model).size();
-        var goals = ModelWords.goals(model).size();
-        if (invariants + goals == 0) {
-            return "were explored" + noDeadlock() + "; the model claims nothing of them";
+        int claims = ModelWords.invariants(model).size();
+        int goals = ModelWords.goals(model).size();
+        if (claims + goals == 0) {
+            return "were explored"
+                    + (report.plan().deadlock() ? " without a deadlock" : "")
+                    + "; the model has no claims to check";
         }
-        var satisfy = invariants == 0 ? "" : "satisfy " + count(invariants, "claim");
-        var meet = goals == 0 ? "" : count(goals, "goal") + (goals == 1 ? " is met" : " are met");
-        return satisfy.isEmpty()
-                ? "were explored, and " + meet
-                : satisfy + (meet.isEmpty() ? "" : ", and " + meet);
+        return (claims == 0 ? "were explored" : "satisfy " + count(claims, "claim"))
+                + (goals == 0
+                        ? ""
+                        : ", and " + count(goals, "goal") + (goals == 1 ? " is met" : " are met"));
     }
 
-    private String noDeadlock() {
-        return report.plan().deadlock() ? " without a deadlock" : "";
-    }
-
-    private String within(int depth) {
-        if (depth == 0 && report.plan().order() == Order.DEPTH_FIRST) {
-            return "in the states explored, which are a part of those of any length";
+    private String explored(Verdict.HoldsWithin within) {
+        if (within.limit() == Verdict.Limit.CONSTRAINT) {
+            return "in the " + states();
         }
-        return depth == 0
-                ? "so far, but not even the initial states were all looked at"
-                : "in all behaviours of up to " + count(depth, "state");
+        if (within.depth() > 0) {
+            return "in all behaviours of up to " + count(within.depth(), "state");
+        }
+        return report.plan().order() == Order.DEPTH_FIRST
+                ? "in the states explored, but no depth was covered completely"
+                : "so far, but some initial states were not checked";
     }
 
     private String stopped(Verdict.Limit limit) {
-        Plan plan = report.plan();
+        var plan = report.plan();
         return switch (limit) {
             case DEPTH -> "stopped at --max-depth " + plan.maxDepth();
             case STATES -> "stopped at --max-states " + plan.maxStates();
-            case TIME -> "stopped after " + Words.duration(plan.maxTime()) + ", as --max-time says";
-            case MEMORY -> "stopped when the memory was full" + (memory(plan) + resumable(plan));
-            case DISK -> "stopped when the disk was full: make room" + resumable(plan);
+            case TIME -> "stopped after " + Words.duration(plan.maxTime()) + " (--max-time)";
+            case MEMORY -> "stopped when the memory was full";
+            case DISK -> "stopped when the disk was full";
             case CANCELLED -> "stopped on request";
-            case CONSTRAINT ->
-                    "liveness is inconclusive, because a bound truncates some behaviours. If the"
-                        + " bound is deliberate, declare it with .assume(…) or .assumeLastTick(…)";
+            case CONSTRAINT -> "liveness is inconclusive, because " + cause(limit);
         };
     }
 
-    private static String memory(Plan plan) {
-        return plan.storage().memory().isPresent()
-                ? ", as --memory says: give more"
-                : ": give more, such as --memory 8g";
+    private String remedy(Verdict.Limit limit) {
+        var storage = report.plan().storage();
+        var resume =
+                storage.checkpoints()
+                        .map(it ->
+                                ", then continue with %s resume %s."
+                                        .formatted(Program.COMMAND, it.folder()))
+                        .orElse(". Use --checkpoint DIR to make a search resumable.");
+        return switch (limit) {
+            case MEMORY ->
+                    (storage.memory().isPresent()
+                                    ? " Increase --memory"
+                                    : " Allow more memory, such as --memory 8g")
+                            + resume;
+            case DISK -> " Free some disk space" + resume;
+            case CONSTRAINT ->
+                    " If the bound is deliberate, declare it with .assume(…)"
+                            + " or .assumeLastTick(…).";
+            case DEPTH, STATES, TIME, CANCELLED -> "";
+        };
     }
 
-    private static String resumable(Plan plan) {
-        return plan.storage()
-                .checkpoints()
-                .map(saved -> ", and go on with " + Program.COMMAND + " resume " + saved.folder())
-                .orElse("; with --checkpoint DIR the search could go on");
-    }
-
-    private static String goalsSoFar(List<String> unreached) {
-        return unreached.isEmpty()
-                ? ""
-                : "; not reached so far, which says nothing against "
-                        + (unreached.size() == 1 ? "it: " : "them: ")
-                        + list(unreached);
-    }
-
-    private static String where(int length) {
-        return length == 1 ? "in an initial state" : "after " + count(length - 1L, "step");
+    private static String where(Trace trace) {
+        return trace.length() == 1 ? "in an initial state" : "after " + Words.steps(trace);
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 
-/// Which version of the workbench this is.
+/// The version of Ironwright and the commit from which it was built.
 public final class Version {
 
     public static final String NUMBER = "0.1.0";

@@ -38,7 +38,7 @@ public final class Warnings {
     }
 
     /// Returns the warnings that apply to any verdict, since they can also explain a failure.
-    static List<Warning> pitfalls(Report report) {
+    private static List<Warning> pitfalls(Report report) {
         var warnings = new ArrayList<Warning>();
         for (var text : report.instance().repeatedSettings()) {
             warnings.add(new Warning(Kind.REPEATED_SETTING, "setup", text));
@@ -55,7 +55,7 @@ public final class Warnings {
         return warnings;
     }
 
-    /// A search that was cut short by what it found says nothing of what it did not meet.
+    /// Coverage is meaningless if a violation or the user ended the search early.
     private static List<Warning> vacuity(Report report) {
         return switch (report.verdict()) {
             case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ -> all(report, List.of());
@@ -71,7 +71,7 @@ public final class Warnings {
         actions(report, warnings);
         claims(report, warnings);
         for (var goal : unreached) {
-            var text = goal + " was met in none of the states explored";
+            var text = goal + " was not reached in any explored state";
             warnings.add(new Warning(Kind.NOT_REACHED, goal, text));
         }
         return warnings;
@@ -93,8 +93,8 @@ public final class Warnings {
             if (claim.tuples() == 0 && kind.filter(ClaimKind::mustBeAsked).isPresent()) {
                 var text =
                         claim.claim()
-                                + " was never asked: nothing that it ranges over exists in the"
-                                + " states explored";
+                                + " was never evaluated: no explored state has values"
+                                + " for its parameters";
                 warnings.add(new Warning(Kind.NEVER_ASKED, claim.claim(), text));
             }
             claim.premises()
@@ -107,7 +107,7 @@ public final class Warnings {
     }
 
     private static Warning premise(String claim, String part) {
-        var text = "%s says nothing by \"%s\": its premise was never true".formatted(claim, part);
+        var text = "%s is vacuous in \"%s\": its premise was never true".formatted(claim, part);
         return new Warning(Kind.PREMISE_NEVER_TRUE, claim, text);
     }
 

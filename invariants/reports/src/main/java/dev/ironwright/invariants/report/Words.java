@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.report;
 
+import dev.ironwright.explorer.Trace;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,11 @@ public final class Words {
     /// A number and its noun, such as `1 claim` or `2 claims`.
     public static String count(long number, String noun) {
         return count(number) + " " + (number == 1 ? noun : plural(noun));
+    }
+
+    /// Formats the length of a trace, such as `3 steps`.
+    public static String steps(Trace trace) {
+        return count(trace.transitions().size(), "step");
     }
 
     private static String plural(String noun) {
@@ -44,7 +51,7 @@ public final class Words {
                 : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30));
     }
 
-    /// A number of which the first digits matter, such as `9,999`, `430 k` or `13.25 M`.
+    /// Formats an approximate number, such as `9,999`, `430 k` or `13.25 M`.
     public static String brief(double number) {
         if (number < 1e4) {
             return String.format(Locale.ROOT, "%,.0f", number);

@@ -1,8 +1,7 @@
-/// What reports have in common, whoever shows them: the command line as text and JSON, or the window.
+/// Formatting shared by text reports, JSON reports and the window.
 ///
-/// [ValueText] writes a value and [Change] says what differs between two states; both read values as a
-/// [Tree]. [Words] writes numbers and lists, [ClaimKind] names the kinds of claims, and [Warnings] tell
-/// what a model never did.
+/// [VerdictSentence] and [Warnings] describe the result of a check. [ValueText] formats a value
+/// and [ValueDiff] compares two, both using the [Tree] representation.
 @NullMarked
 package dev.ironwright.invariants.report;
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
-import dev.ironwright.invariants.report.RunSummary;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.At;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
-import java.util.Optional;
 
 /// Liveness at the bounds of a search, and fair recovery from faults.
 class TruncationTest {
@@ -274,9 +272,8 @@ class TruncationTest {
 
     private static void assertPrints(String expected, LivenessReport found) {
         var sentence = new VerdictSentence(found.report()).all().toString();
-        var detail = RunSummary.of("model", Optional.empty(), found.report()).detail();
+
         assertTrue(sentence.contains(expected), sentence);
-        assertTrue(detail.contains(expected), detail);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
 import dev.ironwright.invariants.report.diagram.Sequence.Fate;
 import dev.ironwright.invariants.report.diagram.Sequence.Row;
@@ -67,7 +68,7 @@ final class DiagramText {
 
     private String row(Row row) {
         var arrived = arrows(row, List.of(Fate.RECEIVED, Fate.READ, Fate.DROPPED));
-        var title = row.index() + " " + row.title();
+        var title = TraceTree.number(row.index()) + " " + row.title();
         int lane = Math.max(0, row.lane());
         return arrived
                 + language.note.formatted(lane, said(title))

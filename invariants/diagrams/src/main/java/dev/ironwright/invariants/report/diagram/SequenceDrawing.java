@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
 import dev.ironwright.invariants.report.diagram.Sequence.Fate;
 import dev.ironwright.invariants.report.diagram.Sequence.Row;
@@ -9,7 +10,7 @@ import java.awt.geom.Point2D;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Draws a whole sequence diagram as one looks at it on paper or a slide.
+/// Renders a complete sequence diagram for export.
 final class SequenceDrawing implements Drawing {
 
     /// The height of the hosts' names, and of each step below.
@@ -80,10 +81,10 @@ final class SequenceDrawing implements Drawing {
     private void row(Pen pen, Row row) {
         double y = y(row.index());
         pen.text(
-                String.valueOf(row.index()),
+                String.valueOf(TraceTree.number(row.index())),
                 at(GUTTER - 12, y),
                 new Pen.Type(11, false, 1, MUTED),
-                String.valueOf(row.index()));
+                String.valueOf(TraceTree.number(row.index())));
         if (row.lane() < 0) {
             pen.text(row.title(), at(GUTTER, y), new Pen.Type(11, false, 0, MUTED), row.title());
             return;
@@ -166,7 +167,8 @@ final class SequenceDrawing implements Drawing {
         };
     }
 
-    /// What a packet says stands above the step that it leads to. What never arrives says it in the state.
+    /// What a packet says stands above the step that it leads to. What never arrives says it in
+    /// the state.
     private void label(Pen pen, Arrow arrow) {
         if (arrow.fate() == Fate.PENDING) {
             return;

@@ -154,7 +154,7 @@ class FileFormatsTest {
                                 "p0->>p1: Words(text=#60;/script#62;#60;b#62;#38;amp#59; {{steps}}"
                                         + " #101;nd#59; #35; #34;q#34; **x** #92;n é)\n"));
         assertTrue(
-                text("puml").contains("&#42;&#42;x&#42;&#42; &#92;n é)\nrnote over p1 : 2 Hear\n"));
+                text("puml").contains("&#42;&#42;x&#42;&#42; &#92;n é)\nrnote over p1 : 3 Hear\n"));
     }
 
     @ParameterizedTest

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Collects the model's steps with which an implementation is compared.
+/// Collects transitions of the model, from the search and from random walks, to test generated
+/// code against.
 final class ComparedSteps {
 
     private static final int DEPTH = 100;
@@ -85,7 +86,7 @@ final class ComparedSteps {
                     new Sentence(
                             Mood.NEUTRAL,
                             "",
-                            "%s with the servers' switches in each of: %s"
+                            "%s with the servers' feature settings in each of: %s"
                                     .formatted(
                                             Words.count(walks, "random walk"),
                                             String.join(", ", sampled))));

@@ -1,8 +1,9 @@
 package dev.ironwright.invariants.internal.generate;
 
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -10,13 +11,11 @@ import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.model.Instance;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /// Checks a model, compares its implementation with it, and writes the project if they agree.
 ///
@@ -26,7 +25,7 @@ import java.util.function.Function;
 public record Generation(
         String spec,
         Loaded loaded,
-        Instance instance,
+        ModelCheck check,
         Set<String> explicit,
         Optional<Integer> walks,
         Output output) {
@@ -45,9 +44,10 @@ public record Generation(
 
     /// Runs the workflow.
     ///
-    /// @param check checks the instance, including liveness, and displays progress
+    /// @param listener receives the progress of the model check, which ignores deadlocks
     /// @param control cancels the workflow before anything is written
-    public GenerationResult run(Function<Instance, Report> check, Control control) {
+    public GenerationResult run(Control control, Progress.Listener listener) {
+        var instance = check.instance();
         var project =
                 ServerParameters.withDefaults(
                         Generator.generate(loaded),
@@ -57,12 +57,16 @@ public record Generation(
                         ? HandWritten.in(output.folder, project.withRuntime())
                         : HandWritten.NONE;
         var code = edited.in(project);
-        var report = check.apply(instance);
+        var report =
+                new ModelCheck(instance, check.plan().withDeadlock(false))
+                        .run(control, listener)
+                        .report();
+        var text = new GenerationDocument(report, edited);
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            return GenerationResult.failed(mistake);
+            return text.failed(mistake, loaded.sources());
         }
         if (control.stopped()) {
-            return GenerationResult.cancelled();
+            return text.cancelled();
         }
         var server = ServerParameters.of(code);
         var steps = new ComparedSteps(report, server, control);
@@ -71,13 +75,13 @@ public record Generation(
         if (walks.isPresent()
                 && steps.addServerWalks(walks.get())
                         instanceof Verdict.Failed(var mistake, var _)) {
-            return GenerationResult.failed(mistake);
+            return text.failed(mistake, loaded.sources());
         }
         var comparison = Conformance.check(loaded, code, steps.reached());
         if (control.stopped()) {
-            return GenerationResult.cancelled();
+            return text.cancelled();
         }
-        var text = new GenerationText(report, steps.notes(), edited);
+        steps.notes().forEach(text::note);
         return switch (comparison) {
             case Conformance.Same(var counts) -> {
                 var evidence =

@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// Relates the settings of a check to those of the generated servers.
+/// Derives the generated servers' default settings from the checked bounds, and lists where the
+/// two differ.
 final class ShippedSettings {
 
     private ShippedSettings() {}

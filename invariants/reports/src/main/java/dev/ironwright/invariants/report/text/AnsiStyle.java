@@ -1,8 +1,9 @@
 package dev.ironwright.invariants.report.text;
 
+import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
 
-/// Colours for a terminal, or none.
+/// Applies ANSI colours to terminal text, or leaves the text plain if colours are disabled.
 public enum AnsiStyle {
     NONE,
     ANSI;
@@ -23,21 +24,24 @@ public enum AnsiStyle {
         return in("1;31", text);
     }
 
-    /// Neither good nor bad: a warning, or a verdict that is none.
+    /// Styles a warning or an inconclusive verdict.
     public String careful(String text) {
         return in("1;33", text);
     }
 
-    /// A sentence whose beginning has the colour of its mood.
+    /// Colours the opening words of a sentence by severity.
     public String sentence(Sentence said) {
-        var lead =
-                switch (said.mood()) {
-                    case GOOD -> good(said.lead());
-                    case CAUTION -> careful(said.lead());
-                    case BAD -> bad(said.lead());
-                    case NEUTRAL, WORKING, WAITING -> strong(said.lead());
-                };
-        return lead + said.text();
+        return coloured(said.mood(), said.lead()) + said.text();
+    }
+
+    /// Returns the text in green, yellow or red, or unchanged if the mood is neutral.
+    String coloured(Mood mood, String text) {
+        return switch (mood) {
+            case GOOD -> good(text);
+            case CAUTION -> careful(text);
+            case BAD -> bad(text);
+            case NEUTRAL, WORKING, WAITING -> text;
+        };
     }
 
     /// The name of a host.
@@ -45,12 +49,12 @@ public enum AnsiStyle {
         return in("36", text);
     }
 
-    /// What was there and no longer is.
+    /// Styles a removed value.
     public String gone(String text) {
         return in("31", text);
     }
 
-    /// What was not there before.
+    /// Styles an added value.
     public String fresh(String text) {
         return in("32", text);
     }

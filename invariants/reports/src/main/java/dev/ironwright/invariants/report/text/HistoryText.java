@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.report.text;
 
-import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 import static dev.ironwright.invariants.report.text.LineWrapper.padded;
 
 import static java.util.stream.Collectors.joining;
@@ -14,52 +13,26 @@ import dev.ironwright.protocols.history.Sequential;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A history that no order explains: a lane of operations for each client, and where it fails.
-public record HistoryText(AnsiStyle ink) {
+/// Draws a non-linearizable history as text, with one timeline of operations per client.
+final class HistoryText {
 
-    /// A piece of a lane.
+    private HistoryText() {}
+
+    /// The span of one operation on a client's timeline.
     ///
-    /// @param end the column of its right end; past every other when the operation has not returned
+    /// @param end the last column; beyond all events if the operation is still pending
     private record Bar(int begin, int end, String label, boolean returned) {}
 
-    /// The lanes, then the operation that has no place.
-    public List<String> lines(NoOrder why) {
+    static List<String> lines(NoOrder why) {
         var lines = new ArrayList<String>();
         var columns = columns(why.events());
         for (int client = 0; client < why.clients(); client++) {
             lines.add("    " + padded("client" + client, 10) + lane(bars(why, client, columns)));
         }
-        lines.add("");
-        lines.addAll(fold("    " + verdict(why), "    "));
-        var order =
-                why.order().stream()
-                        .map(it -> "client%d's %s".formatted(it.client(), call(it.call())))
-                        .toList();
-        lines.addAll(
-                fold(
-                        "    What came before can have been "
-                                + ink.faint("executed in this order: "),
-                        "; ",
-                        order.isEmpty() ? List.of("nothing") : order));
-        lines.addAll(fold("    after which there is " + shown(why.state()) + ".", "    "));
         return lines;
     }
 
-    private String verdict(NoOrder why) {
-        var stuck = why.stuck();
-        var possible = why.possible().stream().map(HistoryText::shown).collect(joining(" or "));
-        return "%s: client%d's %s returned %s, and %s."
-                .formatted(
-                        ink.bad("No order explains this"),
-                        stuck.client(),
-                        call(stuck.call()),
-                        ink.gone(shown(stuck.result())),
-                        possible.isEmpty()
-                                ? "nothing that it could return has a place"
-                                : "could only return " + ink.fresh(possible));
-    }
-
-    /// Where each event stands, so that every operation has room for its words.
+    /// Assigns a column to each event, leaving room for the label of every operation.
     private static List<Integer> columns(List<Event> events) {
         var columns = new ArrayList<Integer>();
         for (int i = 0; i < events.size(); i++) {
@@ -119,7 +92,7 @@ public record HistoryText(AnsiStyle ink) {
                 : call(returned.call()) + " → " + shown(returned.result());
     }
 
-    /// What was asked for: `Write(A)`.
+    /// Formats an operation, such as `Write(A)`.
     private static String call(Object call) {
         if (!(call instanceof Record record)) {
             return shown(call);

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Breaks long lines, at best between parts and else between words.
+/// Wraps terminal text at 100 columns, between list items if possible and otherwise between
+/// words.
 public final class LineWrapper {
 
-    /// The columns that a line may have.
     public static final int WIDTH = 100;
 
     private static final Pattern COLOUR = Pattern.compile("\033\\[[0-9;]*m");
 
     private LineWrapper() {}
 
-    /// A piece that stays on one line, and what stands before it unless it begins one.
+    /// An unbreakable piece of text, with the separator that precedes it within a line.
     private record Piece(String glue, String text) {}
 
-    /// The parts in as few lines as fit: the first line behind `head`, the others indented as far.
+    /// Joins the parts after `head`, aligning continuation lines with the first part.
     public static List<String> fold(String head, String separator, List<String> parts) {
         return fold(head, " ".repeat(visible(head)), separator, parts);
     }
@@ -62,12 +62,12 @@ public final class LineWrapper {
         return pieces;
     }
 
-    /// The columns that a text takes on the screen: colours take none.
+    /// Returns the length of the text without its colour codes.
     public static int visible(CharSequence text) {
         return COLOUR.matcher(text).replaceAll("").length();
     }
 
-    /// A text with blanks up to a width.
+    /// Pads the text with trailing spaces.
     public static String padded(String text, int width) {
         return text + " ".repeat(Math.max(0, width - visible(text)));
     }

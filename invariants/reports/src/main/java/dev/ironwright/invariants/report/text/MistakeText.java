@@ -10,19 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A modeller's mistake: where it is, in which step it showed, what is wrong and what to do.
+/// Formats an error in a model with its source location, the failing step and a hint for fixing
+/// it.
 public final class MistakeText {
 
     private final Optional<Sources> sources;
     private final AnsiStyle style;
 
-    /// @param sources the text of the model, when it was loaded so far
+    /// @param sources the model's source code, if it could be read
     public MistakeText(Optional<Sources> sources, AnsiStyle style) {
         this.sources = sources;
         this.style = style;
     }
 
-    /// The lines of a mistake.
     public List<String> lines(Mistake mistake) {
         var site = mistake.site();
         var lines = new ArrayList<String>();
@@ -31,7 +31,7 @@ public final class MistakeText {
         site.action().ifPresent(action -> lines.addAll(labelled("action", action)));
         site.state().ifPresent(state -> lines.addAll(labelled("state", state)));
         if (!mistake.usualCause().isEmpty()) {
-            lines.addAll(fold("  usually: ", " ", List.of(mistake.usualCause())));
+            lines.addAll(fold("  hint: ", " ", List.of(mistake.usualCause())));
         }
         return lines;
     }
@@ -52,7 +52,7 @@ public final class MistakeText {
                 .orElseGet(() -> unlocated(site));
     }
 
-    /// Without sources a class and a member must do.
+    /// Names the class and member, for use when the sources are unavailable.
     private static String unlocated(Mistake.Site site) {
         var type = site.type().substring(site.type().lastIndexOf('.') + 1).replace('$', '.');
         return site.member().isEmpty() ? type : type + "." + site.member();

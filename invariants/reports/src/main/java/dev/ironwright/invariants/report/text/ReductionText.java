@@ -12,21 +12,21 @@ import dev.ironwright.invariants.reduction.Reduction.Reduced;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A log of single receives and sends, the moves that lead to atomic steps, and those.
+/// Formats a Lipton reduction: a log of interleaved sends and receives, the swaps of commuting
+/// events, and the resulting atomic steps.
 public record ReductionText(AnsiStyle ink) {
 
-    /// All of it.
     public List<String> lines(EventLog log, Reduced reduced) {
         var lines = new ArrayList<String>();
-        lines.add("Event by event:");
+        lines.add("Interleaved events:");
         for (int i = 0; i < log.events().size(); i++) {
             lines.addAll(fold("%4d  ".formatted(i + 1), "", List.of(words(log.events().get(i)))));
         }
         lines.add("");
         lines.add(
                 reduced.moves().isEmpty()
-                        ? "Every step is in one piece already."
-                        : "Events that commute change places:");
+                        ? "Every step is already atomic."
+                        : "Commuting events are reordered:");
         for (var move : reduced.moves()) {
             var past = move.past().stream().map(it -> String.valueOf(number(it, log))).toList();
             lines.addAll(
@@ -61,7 +61,7 @@ public record ReductionText(AnsiStyle ink) {
         return log.events().indexOf(event) + 1;
     }
 
-    /// The two events that break a rule.
+    /// Describes the events that violate a precondition of the reduction.
     public List<String> lines(Breach breach) {
         var lines = new ArrayList<>(fold(ink.bad("Refused: ") + breach.rule().words() + ".", "  "));
         lines.addAll(
@@ -76,7 +76,7 @@ public record ReductionText(AnsiStyle ink) {
         return lines;
     }
 
-    /// What was shown.
+    /// Summarises a successful reduction.
     public String sentence(EventLog log, Reduced reduced) {
         return ink.good("Reduced: ")
                 + count(log.events().size(), "event")
@@ -84,6 +84,6 @@ public record ReductionText(AnsiStyle ink) {
                 + count(reduced.moves().size(), "move")
                 + ", "
                 + count(reduced.steps().size(), "atomic step")
-                + "; every host does the same in the same order.";
+                + "; the order of events on each host is unchanged.";
     }
 }

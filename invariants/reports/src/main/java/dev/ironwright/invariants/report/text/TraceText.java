@@ -17,9 +17,11 @@ import dev.ironwright.invariants.report.ValueText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
-/// A trace as a numbered list: each state with the step that led to it and only what changed.
+/// Formats a trace as a numbered list: the initial state in full, then each step with its
+/// changes.
 public final class TraceText {
 
     private static final String INDENT = "        ";
@@ -30,22 +32,38 @@ public final class TraceText {
         this.style = style;
     }
 
-    /// The lines of a trace.
     public List<String> lines(TraceTree story) {
         return lines(story, _ -> List.of());
     }
 
-    /// The lines of a trace.
+    /// Returns the lines of a trace, and marks the loop if it is a lasso.
+    public List<String> lines(TraceTree story, OptionalInt loop) {
+        if (loop.isEmpty()) {
+            return lines(story);
+        }
+        int start = loop.getAsInt();
+        int last = story.length() - 1;
+        var begin = start == last ? "the behaviour stays here forever" : "the loop begins here";
+        var end = "back to state %d: the loop repeats forever".formatted(TraceTree.number(start));
+        return lines(
+                story,
+                i ->
+                        i == start || i == last
+                                ? List.of(INDENT + style.strong(i == start ? begin : end))
+                                : List.of());
+    }
+
+    /// Returns the lines of a trace with annotations.
     ///
-    /// @param behind what to say behind the state that so many steps led to
+    /// @param behind supplies the lines to print after the state with a given index
     public List<String> lines(TraceTree story, IntFunction<List<String>> behind) {
         var lines = new ArrayList<String>();
-        lines.add(number(1) + style.strong("start"));
+        lines.add(number(TraceTree.number(0)) + style.strong("start"));
         lines.addAll(whole(story.initial()));
         lines.addAll(behind.apply(0));
         for (var i = 0; i < story.later().size(); i++) {
             var moment = story.later().get(i);
-            lines.addAll(step(i + 2, moment.event()));
+            lines.addAll(step(TraceTree.number(i + 1), moment.event()));
             lines.addAll(changes(Change.between(story.before(i), moment.after())));
             lines.addAll(behind.apply(i + 1));
         }
@@ -81,7 +99,7 @@ public final class TraceText {
                 + packet.source();
     }
 
-    /// Every part of a state; hosts that are alike share a line.
+    /// Lists a complete state. Hosts with equal states share a line.
     private List<String> whole(Snapshot snapshot) {
         var parts = new LinkedHashMap<String, String>();
         var hosts = LinkedHashMultimap.<Tree, String>create();
@@ -104,7 +122,6 @@ public final class TraceText {
         return lines;
     }
 
-    /// The lines of what changed between two states.
     public List<String> changes(List<Change> changes) {
         if (changes.isEmpty()) {
             return List.of(INDENT + style.faint("nothing changes"));

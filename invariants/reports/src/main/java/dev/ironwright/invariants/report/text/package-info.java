@@ -1,7 +1,7 @@
-/// Reports as lines of text, with colours for a terminal or without.
+/// Renders reports as plain or coloured text.
 ///
-/// Start at [CounterexampleText], which puts together how a claim breaks; [TraceText] prints a trace
-/// and [LineWrapper] breaks long lines.
+/// [DocumentText] renders a whole report, [TraceText] formats a trace, and [LineWrapper] wraps
+/// long lines.
 @NullMarked
 package dev.ironwright.invariants.report.text;
 

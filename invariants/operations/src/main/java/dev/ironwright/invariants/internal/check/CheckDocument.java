@@ -1,0 +1,219 @@
+package dev.ironwright.invariants.internal.check;
+
+import static dev.ironwright.invariants.report.Words.count;
+
+import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.Remarks;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
+import dev.ironwright.invariants.liveness.BehaviourAnswer;
+import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Warnings;
+import dev.ironwright.invariants.report.WhyNot;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.document.ViolationDetails;
+import dev.ironwright.protocols.loader.Sources;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Builds the report of a model check: in full, as a summary, or for a single claim.
+///
+/// @param continued whether the search started at the end of a given trace
+public record CheckDocument(LivenessReport result, Sources sources, boolean continued) {
+
+    private static final int SUMMARY_OBSTACLES = 3;
+
+    /// Returns every counterexample, the statistics, the warnings and the verdicts.
+    public Document full() {
+        var out = new DocumentBuilder();
+        var report = result.report();
+        var further = further(report);
+        var examples = counterexamples(out);
+        examples.add(report, continued);
+        further.forEach(each -> examples.add(each, continued));
+        result.obstacles().forEach(examples::obstacle);
+        SearchStatistics.add(report, out);
+        report.goals().forEach((goal, trace) -> goal(goal, trace, out));
+        SearchStatistics.addReductions(report, out);
+        for (var claim : result.claims()) {
+            out.text(LivenessDetails.outcome(claim));
+            new LivenessDetails(report.instance(), claim, out).proof();
+        }
+        caveats(out);
+        var verdict = new VerdictSentence(report, continued);
+        var conclusion = new ArrayList<>(List.of(verdict.all()));
+        further.forEach(each -> conclusion.add(new VerdictSentence(each, continued).further()));
+        verdict.rest().ifPresent(conclusion::add);
+        return out.build(conclusion);
+    }
+
+    /// Returns the verdict and the warnings with a few lines of evidence. Evaluates no claims.
+    public Document summary() {
+        var out = new DocumentBuilder();
+        var report = result.report();
+        var verdict = new VerdictSentence(report, continued);
+        out.text(verdict.qualifications().strip());
+        if (report.verdict().counterexample().isEmpty()
+                && !(report.verdict() instanceof Verdict.Failed)) {
+            SearchStatistics.addBrief(report, out);
+        }
+        caveats(out);
+        var calls = Calls.of(report.instance());
+        switch (report.verdict()) {
+            case Verdict.Violated it -> calls.arguments(it.tuple()).forEach(out::code);
+            case Verdict.NotLive it -> calls.arguments(it.tuple()).forEach(out::code);
+            case Verdict.BrokenLink it -> calls.arguments(it.tuple()).forEach(out::code);
+            case Verdict.Failed(var mistake, var _) -> {
+                var site = mistake.site();
+                out.text(mistake.usualCause());
+                out.code(
+                        "in "
+                                + site.action()
+                                        .orElse(
+                                                site.type()
+                                                        + (site.member().isEmpty()
+                                                                ? ""
+                                                                : "." + site.member())));
+                site.state().ifPresent(out::code);
+            }
+            case Verdict.Holds _,
+                    Verdict.HoldsWithin _,
+                    Verdict.Deadlock _,
+                    Verdict.Unreached _ -> {}
+        }
+        var blocked =
+                result.obstacles().stream()
+                        .flatMap(it -> WhyNot.lines(report.instance(), it.disabled()).stream())
+                        .distinct()
+                        .limit(SUMMARY_OBSTACLES)
+                        .toList();
+        if (!blocked.isEmpty()) {
+            out.text("Disabled in the state closest to the goal:");
+            blocked.forEach(out::code);
+        }
+        return out.build(List.of(verdict.headline()));
+    }
+
+    /// Returns the evidence for one claim: its traces, failing tuples, proof and coverage.
+    public Document claim(String name) {
+        var out = new DocumentBuilder();
+        var report = result.report();
+        if (report.verdict() instanceof Verdict.Violated violated
+                && (violated.property().equals(name) || result.broken().contains(name))) {
+            violation(name, violated, out);
+        }
+        result.claims().stream()
+                .filter(it -> it.claim().equals(name))
+                .forEach(claim -> liveness(claim, out));
+        Optional.ofNullable(report.goals().get(name)).ifPresent(trace -> goal(name, trace, out));
+        result.obstacles().stream()
+                .filter(it -> it.goal().equals(name))
+                .forEach(counterexamples(out)::obstacle);
+        for (var claim : report.coverage().claims()) {
+            if (claim.claim().equals(name)) {
+                claim.premises()
+                        .forEach((part, times) ->
+                                out.text(
+                                        times == 0 ? Mood.CAUTION : Mood.NEUTRAL,
+                                        1,
+                                        "The premise of “%s” was true %s"
+                                                .formatted(part, count(times, "time"))));
+            }
+        }
+        return out.build();
+    }
+
+    /// Returns a separate report for each result that `--keep-going` found after the first.
+    public static List<Report> further(Report report) {
+        return report.remarks().further().stream().map(verdict -> alone(report, verdict)).toList();
+    }
+
+    private static Report alone(Report report, Verdict verdict) {
+        var beyond =
+                verdict instanceof Verdict.Violated violated
+                        ? new StateClaims(report.instance()).leavingOut(violated.trace().last())
+                        : List.<String>of();
+        var pruned =
+                verdict instanceof Verdict.Unreached
+                        ? report.remarks().edge().leftOut()
+                        : List.<Edge.LeftOut>of();
+        var edge = new Edge(pruned, beyond, 0);
+        return report.withVerdict(verdict)
+                .withRemarks(new Remarks(OptionalInt.empty(), Optional.empty(), edge, List.of()));
+    }
+
+    private Counterexamples counterexamples(DocumentBuilder out) {
+        return new Counterexamples(result.report().instance(), sources, out);
+    }
+
+    private void violation(String name, Verdict.Violated violated, DocumentBuilder out) {
+        var instance = result.report().instance();
+        var trace =
+                violated.property().equals(name)
+                        ? TitledTrace.of(instance, violated).orElseThrow()
+                        : new TitledTrace(violated.trace(), "violated", "violates " + name, "");
+        out.add(
+                new Block.Steps(
+                        "Counterexample of " + Words.steps(violated.trace()), instance, trace));
+        new ViolationDetails(instance, out).full(violated, name);
+    }
+
+    private void liveness(ClaimResult claim, DocumentBuilder out) {
+        var instance = result.report().instance();
+        var details = new LivenessDetails(instance, claim, out);
+        if (claim.answer() instanceof BehaviourAnswer.Evaded(var tuple, var lasso)) {
+            out.code(Calls.of(instance).text(tuple));
+            counterexamples(out).lasso(claim.claim(), lasso);
+            details.position(lasso.trace());
+        }
+        details.proof();
+    }
+
+    private void goal(String goal, Trace trace, DocumentBuilder out) {
+        var caption = "goal %s is met after %s".formatted(goal, Words.steps(trace));
+        out.add(new Block.TraceLink(1, caption, TitledTrace.reaching(goal, trace)));
+    }
+
+    /// Adds the warnings and the undecided claims. The verdict itself names unreached goals.
+    private void caveats(DocumentBuilder out) {
+        var report = result.report();
+        report.remarks()
+                .forecast()
+                .ifPresent(it ->
+                        out.text(
+                                "State space: %s. Run ./ironwright estimate to see how to reduce it."
+                                        .formatted(EstimateDocument.forecast(it))));
+        var undecided = new ArrayList<>(result.undecided());
+        for (var claim : result.claims()) {
+            claim.notes().forEach(note -> out.warn(claim.claim() + " " + note));
+            if (!claim.truncations().isEmpty()) {
+                undecided.remove(claim.claim());
+            }
+        }
+        if (report.verdict() instanceof Verdict.HoldsWithin within) {
+            undecided.removeAll(within.unreached());
+        }
+        if (!undecided.isEmpty()) {
+            out.text("Undecided, because the search ended early: " + Words.list(undecided) + ".");
+        }
+        result.idle().forEach(out::warn);
+        Warnings.of(report).stream()
+                .filter(it -> it.kind() != Warnings.Kind.NOT_REACHED)
+                .forEach(it -> out.warn(it.text()));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.ironwright.invariants.internal.check;
+
+import static dev.ironwright.invariants.report.Words.count;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.liveness.BehaviourAnswer;
+import dev.ironwright.invariants.liveness.ChainProgress;
+import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LinkReport;
+import dev.ironwright.invariants.liveness.Waiting;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.model.Instance;
+
+/// Reports the result of one liveness claim, with the links of its proof chain if it has one.
+public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuilder out) {
+
+    /// Returns the result as a sentence without its full stop.
+    public static String outcome(ClaimResult claim) {
+        var outcome =
+                switch (claim.answer()) {
+                    case BehaviourAnswer.Holds() ->
+                            "holds in every fair behaviour, for " + count(claim.tuples(), "tuple");
+                    case BehaviourAnswer.Evaded _ -> "does not hold";
+                    case BehaviourAnswer.Broken(var _, var link) ->
+                            "%s, but its proof chain fails at link “%s”"
+                                    .formatted(
+                                            claim.truncations().isEmpty()
+                                                    ? "holds"
+                                                    : "has no counterexample within the bounds",
+                                            link.name());
+                    case BehaviourAnswer.Undecided(var limit) ->
+                            limit == Verdict.Limit.CONSTRAINT
+                                    ? "is inconclusive: no counterexample,"
+                                            + " but behaviours are truncated by "
+                                            + Words.list(claim.truncations())
+                                    : "is undecided: " + VerdictSentence.cause(limit);
+                };
+        return claim.claim() + " " + outcome;
+    }
+
+    /// Describes the step that a link waits for, its fairness, and why it is disabled.
+    public static String awaited(Waiting waiting) {
+        var by =
+                waiting.fairness()
+                        .map(it -> ", by " + it)
+                        .orElse(", which has no fairness condition");
+        return waiting.step()
+                + by
+                + (waiting.enabled()
+                        ? ""
+                        : "; cannot be taken: " + String.join("; ", waiting.reasons()));
+    }
+
+    void proof() {
+        int vacuous = 0;
+        for (var chain : claim.chains()) {
+            var links = chain.links().stream().filter(link -> link.states() > 0).toList();
+            if (links.isEmpty()) {
+                vacuous++;
+                continue;
+            }
+            out.detail(ModelWords.tuple(chain.tuple(), instance));
+            links.forEach(this::link);
+            int empty = chain.links().size() - links.size();
+            if (empty > 0) {
+                out.text(
+                        Mood.NEUTRAL,
+                        3,
+                        "and " + count(empty, "link") + " with no reachable state");
+            }
+        }
+        if (vacuous > 0) {
+            out.detail("The chain is never entered for " + count(vacuous, "tuple") + ".");
+        }
+        if (!claim.provedBy().isEmpty()) {
+            out.detail(
+                    "The links establish the claim by %s, and the search for fair cycles agrees."
+                            .formatted(Words.list(claim.provedBy())));
+        }
+        if (!claim.unneeded().isEmpty()) {
+            out.detail(
+                    "The claim also holds without any one of: "
+                            + String.join(", ", claim.unneeded()));
+        }
+    }
+
+    private void link(LinkReport link) {
+        var by = link.fairness().map(it -> ", by " + it).orElse("");
+        var timing = link.timing().map(it -> "; needs timing: " + it).orElse("");
+        out.text(
+                link.sound() ? Mood.GOOD : Mood.BAD,
+                3,
+                "%s: %s%s%s (%s)"
+                        .formatted(
+                                link.name(),
+                                link.helper(),
+                                by,
+                                timing,
+                                count(link.states(), "state")));
+        for (var flaw : link.flaws()) {
+            var title = "breaks the link “" + link.name() + "”";
+            var trace =
+                    flaw.lasso()
+                            .map(it -> TitledTrace.of(claim.claim(), it))
+                            .orElseGet(() ->
+                                    new TitledTrace(flaw.trace(), "violated", title, flaw.what()));
+            out.add(
+                    new Block.TraceLink(
+                            4, flaw.what() + ", after " + Words.steps(flaw.trace()), trace));
+            position(flaw.trace());
+        }
+    }
+
+    /// Adds the links that contain the last state of a trace, and the steps they wait for.
+    void position(Trace trace) {
+        new ChainProgress(instance)
+                .of(trace.last()).stream()
+                        .filter(it -> it.tuple().getClass().getSimpleName().equals(claim.claim()))
+                        .map(it ->
+                                "The last state is in link %d, “%s”, and waits for %s."
+                                        .formatted(
+                                                it.at().link() + 1,
+                                                it.at().name(),
+                                                awaited(it.at().waiting())))
+                        .distinct()
+                        .forEach(text -> out.text(Mood.NEUTRAL, 4, text));
+    }
+}

@@ -1,0 +1,95 @@
+package dev.ironwright.invariants.internal.check;
+
+import static dev.ironwright.invariants.report.Words.count;
+
+import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.PartialOrderUse;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.SymmetryUse;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/// Adds the state counts, speed, memory use and reductions of a search to a report.
+public final class SearchStatistics {
+
+    /// Memory use is reported only for searches that take longer than this.
+    private static final Duration LONG = Duration.ofSeconds(3);
+
+    private SearchStatistics() {}
+
+    public static void add(Report report, DocumentBuilder out) {
+        var census = report.census();
+        var counts = counts(census);
+        counts.add(count(census.cells(), "host step"));
+        out.items("", counts);
+        out.items(
+                "",
+                List.of(
+                        Words.duration(census.elapsed()),
+                        count(Math.round(census.rate())) + " generated/s",
+                        count(report.plan().workers(), "worker"),
+                        collisions(census)));
+        if (census.elapsed().compareTo(LONG) > 0) {
+            var used = census.footprint();
+            var bytes = new ArrayList<String>();
+            bytes.add(Words.memory(used.memory()) + " of memory");
+            bytes.add(Words.memory(used.set() + used.tree()) + " for the set of states");
+            bytes.add(Words.memory(used.queue()) + " for the queue");
+            if (used.disk() > 0) {
+                bytes.add(Words.memory(used.disk()) + " of disk");
+            }
+            out.items("", bytes);
+        }
+    }
+
+    /// Returns the state counts and the elapsed time in one line.
+    public static String line(Census census) {
+        return String.join(", ", counts(census)) + ", " + Words.duration(census.elapsed());
+    }
+
+    static void addBrief(Report report, DocumentBuilder out) {
+        out.text(line(report.census()) + "; " + collisions(report.census()) + ".");
+        if (!report.goals().isEmpty()) {
+            out.text(
+                    "Goals reached: "
+                            + String.join(", ", new TreeSet<>(report.goals().keySet()))
+                            + ".");
+        }
+    }
+
+    static void addReductions(Report report, DocumentBuilder out) {
+        var symmetry = report.symmetry();
+        if (!symmetry.equals(SymmetryUse.NONE)) {
+            out.text(
+                    "symmetry %s: %s".formatted(symmetry.reduced() ? "on" : "off", symmetry.why()));
+        }
+        var order = report.partialOrder();
+        if (!order.equals(PartialOrderUse.NONE)) {
+            out.text("partial order %s: %s".formatted(order.reduced() ? "on" : "off", order.why()));
+        }
+    }
+
+    private static List<String> counts(Census census) {
+        var counts = new ArrayList<String>();
+        counts.add(count(census.distinct(), "distinct state"));
+        counts.add(count(census.generated()) + " generated");
+        if (census.queued() > 0) {
+            counts.add(count(census.queued()) + " left on the queue");
+        }
+        counts.add("depth " + count(census.depth()));
+        return counts;
+    }
+
+    private static String collisions(Census census) {
+        return census.identity() == Storage.Identity.EXACT
+                ? "exact: no fingerprint collisions"
+                : "fingerprint collision probability "
+                        + Words.probability(census.collisionProbability());
+    }
+}

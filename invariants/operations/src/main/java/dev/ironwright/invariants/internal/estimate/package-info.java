@@ -1,0 +1,6 @@
+/// The `estimate` operation. [Estimation] predicts the size of a state space, and
+/// [EstimateDocument] reports it with advice on reducing it.
+@NullMarked
+package dev.ironwright.invariants.internal.estimate;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package dev.ironwright.invariants.internal.mutate;
+
+import static dev.ironwright.invariants.report.Words.count;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.mutation.MutantOutcome;
+import dev.ironwright.invariants.mutation.MutationReport;
+import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.protocols.loader.Sources;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Builds the report of mutation testing: the surviving mutants, the kills per claim and
+/// the score.
+public record MutationDocument(MutationReport result, Sources sources) {
+
+    public Document full() {
+        var out = new DocumentBuilder();
+        var original = result.original();
+        if (!result.originalPasses()) {
+            if (original.verdict() instanceof Verdict.Failed(var mistake, var _)) {
+                out.add(new Block.ModelError(mistake, sources));
+            }
+            var remedy = "Mutation testing requires a passing model. Run a check for details.";
+            return out.build(
+                    List.of(
+                            new VerdictSentence(original).all(),
+                            new Sentence(Mood.NEUTRAL, "", remedy)));
+        }
+        if (!(original.verdict() instanceof Verdict.Holds)) {
+            out.warn(
+                    "the original model was not fully explored,"
+                            + " so some survivors may be equivalent to it");
+        }
+        diffs("Undecided, because the check reached a limit", result.stopped(), out);
+        diffs("Survived", result.survived(), out);
+        out.heading("Killed by");
+        var kills = result.kills();
+        kills.forEach((killer, mutants) ->
+                out.items(
+                        "%s (%d)".formatted(killer, mutants.size()),
+                        mutants.stream().map(it -> "#" + it.id()).toList()));
+        out.items(
+                "Never the first to kill a mutant",
+                ModelWords.properties(original.instance().model()).stream()
+                        .filter(claim -> !kills.containsKey(claim))
+                        .toList());
+        out.gap();
+        return out.build(List.of(score()));
+    }
+
+    /// Lists every tested mutant, for a front end that did not show them as they finished.
+    public List<Block> trials() {
+        return result.trials().isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(new Block.Heading("All mutants")),
+                                result.trials().stream().map(MutationDocument::trial))
+                        .toList();
+    }
+
+    /// Describes one mutant and its result.
+    public static Block trial(Trial trial) {
+        var mutant = trial.mutant();
+        var location = mutant.place().toString();
+        var mood =
+                switch (trial.fate()) {
+                    case MutantOutcome.Survived _ -> Mood.BAD;
+                    case MutantOutcome.Stopped _ -> Mood.CAUTION;
+                    default -> trial.fate().killers().isEmpty() ? Mood.NEUTRAL : Mood.GOOD;
+                };
+        return new Block.Text(
+                mood,
+                mood == Mood.NEUTRAL ? 2 : 1,
+                "#%d  %s  %s %s: %s"
+                        .formatted(
+                                mutant.id(),
+                                location.substring(location.lastIndexOf('/') + 1),
+                                mutant.where(),
+                                mutant.what(),
+                                outcome(trial.fate())));
+    }
+
+    private static String outcome(MutantOutcome outcome) {
+        return switch (outcome) {
+            case MutantOutcome.ByClaim(var claim, int steps) ->
+                    "killed by " + claim + " after " + count(steps, "step");
+            case MutantOutcome.ByGoal(var goals) ->
+                    "killed by " + Words.list(goals) + ", not reached";
+            case MutantOutcome.ByDeadlock(int steps) ->
+                    "killed by a deadlock after " + count(steps, "step");
+            case MutantOutcome.ByMistake(var mistake) -> "killed by an error, " + mistake.what();
+            case MutantOutcome.Survived(long states) -> "survived in " + count(states, "state");
+            case MutantOutcome.Same _ -> "same behaviour";
+            case MutantOutcome.Stopped(var _, long states) ->
+                    "stopped after " + count(states, "state");
+            case MutantOutcome.Uncompilable _ -> "does not compile";
+        };
+    }
+
+    private void diffs(String title, List<Trial> trials, DocumentBuilder out) {
+        if (!trials.isEmpty()) {
+            out.heading(title);
+        }
+        for (var trial : trials) {
+            var mutant = trial.mutant();
+            out.text(
+                    "#%d  %s  %s %s: %s (original: %s)"
+                            .formatted(
+                                    mutant.id(),
+                                    mutant.place(),
+                                    mutant.where(),
+                                    mutant.what(),
+                                    outcome(trial.fate()),
+                                    count(result.original().census().distinct())));
+            mutant.diff()
+                    .forEach(line ->
+                            out.add(
+                                    new Block.Code(
+                                            line.startsWith("-") ? Mood.BAD : Mood.GOOD, 3, line)));
+        }
+    }
+
+    private Sentence score() {
+        var text =
+                "%d of %s killed (%d%%); %d survived"
+                        .formatted(
+                                result.killed().size(),
+                                count(result.counted(), "mutant"),
+                                (int) (100 * result.score()),
+                                result.survived().size());
+        if (!result.stopped().isEmpty()) {
+            var limits =
+                    result.stopped().stream()
+                            .map(it -> limit(((MutantOutcome.Stopped) it.fate()).limit()))
+                            .distinct()
+                            .toList();
+            text +=
+                    ", %d reached a limit (%s)"
+                            .formatted(result.stopped().size(), Words.list(limits));
+        }
+        text +=
+                ". Not counted: %d with the same behaviour, %d that do not compile"
+                        .formatted(result.same().size(), result.uncompilable().size());
+        if (result.interrupted()) {
+            text +=
+                    ", %d untested because the run was interrupted"
+                            .formatted(result.mutants() - result.trials().size());
+        }
+        boolean allKilled = result.killed().size() == result.counted() && !result.interrupted();
+        return new Sentence(allKilled ? Mood.GOOD : Mood.CAUTION, "Score: ", text + ".");
+    }
+
+    private String limit(Verdict.Limit limit) {
+        return switch (limit) {
+            case TIME -> "--budget " + Words.duration(result.plan().maxTime());
+            case STATES -> "--max-states " + count(result.plan().maxStates());
+            case DEPTH -> "--max-depth " + count(result.plan().maxDepth());
+            case MEMORY, DISK, CANCELLED, CONSTRAINT -> VerdictSentence.cause(limit);
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package dev.ironwright.invariants.report;
+
+import com.google.common.collect.LinkedHashMultiset;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// A value before and after a step, which can be split into matching parts. Both the
+/// changes in a printed trace and the window's state view are derived from it.
+///
+/// @param name the field name, key or index; empty for an element of a set
+/// @param selector the suffix that this part adds to a path, such as `.held` or `[2]`
+/// @param before the old value, or null if the step added this part
+/// @param after the new value, or null if the step removed this part
+public record ValueDiff(String name, String selector, @Nullable Tree before, @Nullable Tree after) {
+
+    public boolean unchanged() {
+        return Objects.equals(before, after);
+    }
+
+    /// Returns the new value, or the old one if it was removed.
+    public Tree value() {
+        return Objects.requireNonNull(after == null ? before : after);
+    }
+
+    /// Returns the value without the variants that wrap it, such as a present `Optional`.
+    public Tree content() {
+        var content = value();
+        while (content instanceof Tree.Variant variant) {
+            content = variant.value();
+        }
+        return content;
+    }
+
+    /// Returns whether the value is a record with a custom `toString`.
+    public boolean hasOwnText() {
+        return content() instanceof Tree.Fields fields && fields.words().isPresent();
+    }
+
+    /// Returns the matching parts, including unchanged ones, or none if the shapes differ.
+    public List<ValueDiff> parts() {
+        return switch (before) {
+            case Tree.Fields(var old, var _)
+                    when after instanceof Tree.Fields(var now, var _)
+                            && !Collections.disjoint(old.keySet(), now.keySet()) ->
+                    entries(old, now, ".%s");
+            case Tree.Variant(var tag, var old)
+                    when after instanceof Tree.Variant(var same, var now) && tag.equals(same) ->
+                    new ValueDiff(name, selector, old, now).parts();
+            case Tree.Group(var old) when after instanceof Tree.Group(var now) ->
+                    elements(old, now);
+            case Tree.Table old when after instanceof Tree.Table now ->
+                    entries(keyed(old), keyed(now), "[%s]");
+            case Tree.Sequence(var old) when after instanceof Tree.Sequence(var now) ->
+                    positions(old, now);
+            case null, default -> List.of();
+        };
+    }
+
+    static <K> List<ValueDiff> entries(Map<K, Tree> before, Map<K, Tree> after, String selector) {
+        var keys = new LinkedHashSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        var parts = new ArrayList<ValueDiff>();
+        for (var key : keys) {
+            var name = key instanceof Tree tree ? ValueText.shown(tree) : String.valueOf(key);
+            parts.add(
+                    new ValueDiff(name, selector.formatted(name), before.get(key), after.get(key)));
+        }
+        return parts;
+    }
+
+    private static Map<Tree, Tree> keyed(Tree.Table table) {
+        var keyed = new LinkedHashMap<Tree, Tree>();
+        table.entries().forEach(entry -> keyed.put(entry.key(), entry.value()));
+        return keyed;
+    }
+
+    /// Matches the elements of two multisets. Removed elements come first.
+    static List<ValueDiff> elements(List<Tree> before, List<Tree> after) {
+        var unmatched = LinkedHashMultiset.create(before);
+        var parts = new ArrayList<ValueDiff>();
+        after.forEach(it -> parts.add(new ValueDiff("", "", unmatched.remove(it) ? it : null, it)));
+        parts.addAll(0, unmatched.stream().map(it -> new ValueDiff("", "", it, null)).toList());
+        return parts;
+    }
+
+    /// Matches lists by index, except for a queue that grew at its end or shrank at its front.
+    private static List<ValueDiff> positions(List<Tree> before, List<Tree> after) {
+        int shrunk = before.size() - after.size();
+        boolean queue =
+                shrunk > 0
+                        ? before.subList(shrunk, before.size()).equals(after)
+                        : after.subList(0, before.size()).equals(before);
+        int shift = queue ? Math.max(0, shrunk) : 0;
+        var parts = new ArrayList<ValueDiff>();
+        for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
+            parts.add(
+                    new ValueDiff(
+                            String.valueOf(i < shift ? i : i - shift),
+                            queue ? "" : "[" + i + "]",
+                            at(before, i),
+                            at(after, i - shift)));
+        }
+        return parts;
+    }
+
+    private static @Nullable Tree at(List<Tree> list, int index) {
+        return index >= 0 && index < list.size() ? list.get(index) : null;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.ironwright.invariants.report.document;
+
+import dev.ironwright.invariants.Why;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Mistake;
+
+import java.util.List;
+
+/// One element of a report, such as a heading, a table or a trace.
+public sealed interface Block {
+
+    /// The title of the blocks that follow.
+    record Heading(String text) implements Block {}
+
+    /// A paragraph or table cell, which may be wrapped.
+    ///
+    /// @param depth the indentation level
+    record Text(Mood mood, int depth, String text) implements Block {
+
+        public static Text of(String text) {
+            return of(Mood.NEUTRAL, text);
+        }
+
+        public static Text of(Mood mood, String text) {
+            return new Text(mood, 1, text);
+        }
+    }
+
+    /// Short items on one line, such as statistics. Lines break only between items.
+    record Items(String label, List<String> items) implements Block {}
+
+    /// Source code, a value or a command, which the terminal prints without wrapping.
+    record Code(Mood mood, int depth, String text) implements Block {}
+
+    /// Rows of cells in aligned columns. The first row is the header.
+    record Table(List<List<Text>> rows) implements Block {}
+
+    /// A trace that the terminal prints in full, and the window offers to open.
+    record Steps(String caption, Instance instance, TitledTrace trace) implements Block {}
+
+    /// A paragraph about a trace that the terminal omits, and the window offers to open.
+    record TraceLink(int depth, String text, TitledTrace trace) implements Block {}
+
+    /// A timeline of client operations that are not linearizable.
+    record History(Why.NoOrder history) implements Block {}
+
+    /// An error in the model, with the sources needed to show its location.
+    record ModelError(Mistake mistake, Sources sources) implements Block {}
+
+    /// Vertical space between two sections.
+    record Gap() implements Block {}
+}

@@ -1,0 +1,38 @@
+package dev.ironwright.invariants.report.document;
+
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The report of an operation. The terminal prints the conclusion last, and the window
+/// shows it first, so that it is visible without scrolling in both.
+///
+/// @param body traces, explanations and statistics
+/// @param warnings reasons to doubt that the result covers what the user intended
+/// @param conclusion the verdict, or one sentence per verdict if there are several
+public record Document(List<Block> body, List<Sentence> warnings, List<Sentence> conclusion) {
+
+    public Document {
+        body = List.copyOf(body);
+        warnings = List.copyOf(warnings);
+        conclusion = List.copyOf(conclusion);
+    }
+
+    /// Returns a copy with more blocks at the end of the body.
+    public Document with(List<Block> more) {
+        return new Document(
+                Stream.concat(body.stream(), more.stream()).toList(), warnings, conclusion);
+    }
+
+    /// Returns a copy with the note, if present, at the end of the body.
+    public Document withNote(Optional<String> note) {
+        return with(
+                note.stream()
+                        .flatMap(String::lines)
+                        .<Block>map(line -> new Block.Code(Mood.NEUTRAL, 1, line.strip()))
+                        .toList());
+    }
+}

@@ -1,0 +1,70 @@
+package dev.ironwright.invariants.report.document;
+
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Collects the blocks and warnings of a report in display order.
+public final class DocumentBuilder {
+
+    private final List<Block> blocks = new ArrayList<>();
+    private final List<Sentence> warnings = new ArrayList<>();
+
+    public void add(Block block) {
+        blocks.add(block);
+    }
+
+    public void heading(String text) {
+        add(new Block.Heading(text));
+    }
+
+    public void text(String text) {
+        add(Block.Text.of(text));
+    }
+
+    public void text(Mood mood, int depth, String text) {
+        add(new Block.Text(mood, depth, text));
+    }
+
+    /// Adds a paragraph that is indented under the previous one.
+    public void detail(String text) {
+        text(Mood.NEUTRAL, 2, text);
+    }
+
+    /// Adds a line of items, unless there are none.
+    public void items(String label, List<String> items) {
+        if (!items.isEmpty()) {
+            add(new Block.Items(label, List.copyOf(items)));
+        }
+    }
+
+    public void code(String text) {
+        add(new Block.Code(Mood.NEUTRAL, 2, text));
+    }
+
+    public void table(List<String> header, List<List<Block.Text>> rows) {
+        var first = header.stream().map(Block.Text::of).toList();
+        add(new Block.Table(Stream.concat(Stream.of(first), rows.stream()).toList()));
+    }
+
+    public void gap() {
+        add(new Block.Gap());
+    }
+
+    /// Adds a warning, given as a sentence without its full stop.
+    public void warn(String text) {
+        warnings.add(Sentence.careful("Warning: ", text + "."));
+    }
+
+    public Document build(List<Sentence> conclusion) {
+        return new Document(blocks, warnings, conclusion);
+    }
+
+    /// Returns a part of a report, which has no conclusion of its own.
+    public Document build() {
+        return build(List.of());
+    }
+}

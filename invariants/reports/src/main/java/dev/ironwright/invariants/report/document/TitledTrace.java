@@ -1,0 +1,93 @@
+package dev.ironwright.invariants.report.document;
+
+import static dev.ironwright.invariants.report.Words.count;
+
+import dev.ironwright.explorer.AbstractRun;
+import dev.ironwright.explorer.Lasso;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.WhyNot;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// A trace with a description of the result that it demonstrates.
+///
+/// @param verdict the verdict as stored in trace files, such as `violated`
+/// @param title a phrase that follows the model's name, such as `violates Agreement`
+/// @param detail the violated claim with its arguments, or another explanation; may be empty
+/// @param beside the corresponding run of the specification, if a refinement is violated
+/// @param loop for a lasso, the index of the state to which the last step returns
+public record TitledTrace(
+        Trace trace,
+        String verdict,
+        String title,
+        String detail,
+        Optional<AbstractRun> beside,
+        OptionalInt loop) {
+
+    public TitledTrace(Trace trace, String verdict, String title, String detail) {
+        this(trace, verdict, title, detail, Optional.empty(), OptionalInt.empty());
+    }
+
+    /// Returns the counterexample of a verdict, if it has one.
+    public static Optional<TitledTrace> of(Instance instance, Verdict verdict) {
+        var calls = Calls.of(instance);
+        return switch (verdict) {
+            case Verdict.Violated(var claim, var tuple, var trace, var beside) ->
+                    Optional.of(
+                            new TitledTrace(
+                                    trace,
+                                    "violated",
+                                    "violates " + claim,
+                                    calls.text(tuple),
+                                    beside,
+                                    OptionalInt.empty()));
+            case Verdict.Deadlock(var trace) ->
+                    Optional.of(new TitledTrace(trace, "deadlock", "deadlock", ""));
+            case Verdict.Failed(var mistake, var trace) ->
+                    trace.map(it ->
+                            new TitledTrace(it, "error", "fails with an error", mistake.what()));
+            case Verdict.NotLive(var claim, var _, var lasso) -> Optional.of(of(claim, lasso));
+            case Verdict.BrokenLink(var claim, var tuple, var _, var _, var trace) ->
+                    Optional.of(
+                            new TitledTrace(
+                                    trace, "violated", "violates " + claim, calls.text(tuple)));
+            case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Unreached _ -> Optional.empty();
+        };
+    }
+
+    /// Returns the counterexample of a liveness claim.
+    public static TitledTrace of(String claim, Lasso lasso) {
+        int state = TraceTree.number(lasso.loop());
+        var detail =
+                lasso.stutters()
+                        ? "stays in state %d forever".formatted(state)
+                        : "reaches state %d, then repeats a loop of %s forever"
+                                .formatted(
+                                        state,
+                                        count(lasso.trace().length() - 1L - lasso.loop(), "step"));
+        return new TitledTrace(
+                lasso.trace(),
+                "liveness",
+                "violates " + claim,
+                detail,
+                Optional.empty(),
+                OptionalInt.of(lasso.loop()));
+    }
+
+    /// Returns the trace that comes closest to an unreachable goal.
+    public static TitledTrace of(Instance instance, GoalObstacle obstacle) {
+        var reasons = String.join("\n", WhyNot.lines(instance, obstacle.disabled()));
+        return new TitledTrace(
+                obstacle.trace(), "unreached", "does not reach " + obstacle.goal(), reasons);
+    }
+
+    public static TitledTrace reaching(String goal, Trace trace) {
+        return new TitledTrace(trace, "reached", "reaches " + goal, "");
+    }
+}

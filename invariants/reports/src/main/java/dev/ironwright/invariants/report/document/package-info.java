@@ -1,0 +1,6 @@
+/// Reports that are independent of their display. A [Document] consists of [Block]s, which
+/// the terminal prints and the window turns into controls.
+@NullMarked
+package dev.ironwright.invariants.report.document;
+
+import org.jspecify.annotations.NullMarked;

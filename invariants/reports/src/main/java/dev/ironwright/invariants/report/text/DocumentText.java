@@ -1,0 +1,107 @@
+package dev.ironwright.invariants.report.text;
+
+import static dev.ironwright.invariants.report.text.LineWrapper.fold;
+
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Document;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Renders a report as lines of text for a terminal, a test failure or the clipboard.
+public record DocumentText(AnsiStyle style) {
+
+    public static final DocumentText PLAIN = new DocumentText(AnsiStyle.NONE);
+
+    private static final String INDENT = "  ";
+    private static final int WIDEST_COLUMN = 40;
+
+    /// Returns the body, the warnings and the conclusion, in that order.
+    public List<String> lines(Document document) {
+        var lines = new ArrayList<String>();
+        document.body().forEach(block -> lines.addAll(lines(block)));
+        lines.addAll(sentences(document.warnings()));
+        lines.add("");
+        lines.addAll(sentences(document.conclusion()));
+        // Adjacent blocks share the blank line between them.
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).isEmpty() || (i > 0 && !lines.get(i - 1).isEmpty()))
+                .mapToObj(lines::get)
+                .toList();
+    }
+
+    public List<String> sentences(List<Sentence> sentences) {
+        return sentences.stream().flatMap(it -> fold(style.sentence(it), INDENT).stream()).toList();
+    }
+
+    public List<String> lines(Block block) {
+        return switch (block) {
+            case Block.Heading(var text) -> List.of("", style.strong(text + ":"));
+            case Block.Text(var mood, var depth, var text) ->
+                    fold(INDENT.repeat(depth) + mark(mood) + text, INDENT.repeat(depth + 1));
+            case Block.Items(var label, var items) ->
+                    fold(label.isEmpty() ? INDENT : INDENT + label + ": ", " · ", items);
+            case Block.Code(var mood, var depth, var text) ->
+                    text.lines()
+                            .map(line -> INDENT.repeat(depth) + style.coloured(mood, line))
+                            .toList();
+            case Block.Table(var rows) -> table(rows);
+            case Block.Steps steps -> trace(steps);
+            case Block.TraceLink(var depth, var text, var _) ->
+                    lines(new Block.Text(Mood.NEUTRAL, depth, text));
+            case Block.History(var history) -> HistoryText.lines(history);
+            case Block.ModelError(var mistake, var sources) ->
+                    new MistakeText(Optional.of(sources), style).lines(mistake);
+            case Block.Gap() -> List.of("");
+        };
+    }
+
+    private String mark(Mood mood) {
+        return switch (mood) {
+            case GOOD -> style.good("✓ ");
+            case BAD -> style.bad("✗ ");
+            case CAUTION -> style.careful("! ");
+            case NEUTRAL, WORKING, WAITING -> "";
+        };
+    }
+
+    private List<String> table(List<List<Block.Text>> rows) {
+        var widths = new int[rows.getFirst().size() - 1];
+        Arrays.setAll(
+                widths,
+                i -> rows.stream().mapToInt(row -> row.get(i).text().length()).max().orElse(0));
+        var lines = new ArrayList<String>();
+        for (var row : rows) {
+            var cells = row.stream().map(it -> style.coloured(it.mood(), it.text())).toList();
+            var head = new StringBuilder(INDENT);
+            for (int i = 0; i < widths.length; i++) {
+                head.append(LineWrapper.padded(cells.get(i), Math.min(WIDEST_COLUMN, widths[i])))
+                        .append(INDENT);
+            }
+            boolean room = LineWrapper.visible(head) < LineWrapper.WIDTH - WIDEST_COLUMN / 2;
+            lines.addAll(
+                    room
+                            ? fold(head.toString(), "", List.of(cells.getLast()))
+                            : List.of((head + cells.getLast()).stripTrailing()));
+        }
+        return lines;
+    }
+
+    private List<String> trace(Block.Steps steps) {
+        var lines = new ArrayList<>(List.of(""));
+        lines.addAll(fold(steps.caption() + ":", INDENT));
+        lines.addAll(
+                new TraceText(style)
+                        .lines(
+                                TraceTree.of(steps.trace().trace(), steps.instance()),
+                                steps.trace().loop()));
+        lines.add("");
+        return lines;
+    }
+}

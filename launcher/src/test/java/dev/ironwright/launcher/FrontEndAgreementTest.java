@@ -1,0 +1,158 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.workbench.claims.ClaimsPageViewModel;
+import dev.ironwright.workbench.claims.InductionViewModel;
+import dev.ironwright.workbench.claims.Reason;
+import dev.ironwright.workbench.run.BannerViewModel;
+import dev.ironwright.workbench.run.RunViewModel;
+import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.sampling.Samples;
+import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.services.Threads;
+
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Tests that the window's view models show the same verdicts and warnings as the terminal.
+class FrontEndAgreementTest {
+
+    private final Threads threads =
+            new Threads(
+                    Runnable::run,
+                    Runnable::run,
+                    thrown -> {
+                        throw new AssertionError(thrown);
+                    });
+    private final Samples samples = new Samples(threads);
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock, 100, false",
+        "lock, 1, true",
+        "lock:announces-the-next, 100, false",
+        "philosophers, 100, false",
+        "alternating-bit:unlucky, 100, false"
+    })
+    void bannerAgreesWithCheck(String spec, int depth, boolean mustWarn) {
+        var run = new RunViewModel(Services.real().check(), threads);
+        var model =
+                new BannerViewModel(
+                        run,
+                        new SimpleStringProperty(spec),
+                        new SimpleStringProperty(""),
+                        new SimpleObjectProperty<>(Optional.empty()));
+        var subject = subject(spec);
+        run.start(subject.with(subject.plan().withMaxDepth(depth)));
+        var banner = model.words().get();
+        var terminal = Run.of("check", spec, "--workers", "1", "--max-depth", "" + depth);
+        var shown = banner.headline() + " " + banner.detail();
+        assertTrue(shown.startsWith(spec + " · " + terminal.verdict()), shown);
+        assertEquals(warnings(terminal), banner.warnings().lines().toList());
+        assertEquals(terminal.exit() == 0, banner.mood() == Mood.GOOD);
+        assertTrue(!mustWarn || !banner.warnings().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock, 2", "lock:announces-the-next, 100"})
+    void simulationAgrees(String spec, String depth) {
+        samples.form().seedProperty().set("1");
+        samples.form().walksProperty().set("100");
+        samples.form().depthProperty().set(depth);
+        samples.walk(subject(spec), _ -> "");
+        assertAgrees(
+                samples.walks().toldProperty().get(),
+                Run.of("simulate", spec, "--seed", "1", "--max-depth", depth));
+    }
+
+    @Test
+    void estimateAgrees() {
+        samples.estimate(subject("lock"), _ -> "");
+        assertAgrees(samples.size().toldProperty().get(), Run.of("estimate", "lock"));
+    }
+
+    @Test
+    void mutationOfAViolatedModelAgrees() {
+        var spec = "lock:announces-the-next";
+        samples.mutate(subject(spec), "");
+        assertAgrees(samples.mutants().toldProperty().get(), Run.of("mutate", spec));
+    }
+
+    @Test
+    void generationOfAViolatedModelAgrees(@TempDir Path window, @TempDir Path terminal) {
+        var spec = "lock:announces-the-next";
+        samples.generate(subject(spec), window, "");
+        assertAgrees(
+                samples.code().toldProperty().get(),
+                Run.of("generate", spec, "--workers", "1", "--out", terminal.toString()));
+    }
+
+    @Test
+    void inductionAgrees() {
+        var loaded = Loader.load("lock");
+        var instance =
+                loaded.model().within(Map.of("hosts", "2", "lastEpoch", "2"), Optional.empty());
+        var claims = new ClaimsPageViewModel(Services.real(), threads);
+        claims.show(loaded);
+        claims.induction()
+                .decide(new Subject("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
+        var done = (InductionViewModel.State.Done) claims.induction().stateProperty().get();
+        assertAgrees(
+                Reason.of(done.subject(), new InductionDocument(done.report()).summary()),
+                Run.of(
+                        "induct",
+                        "lock",
+                        "--set",
+                        "hosts=2",
+                        "--set",
+                        "lastEpoch=2",
+                        "--workers",
+                        "1"));
+    }
+
+    private static void assertAgrees(List<Reason> window, Run terminal) {
+        var lines = window.stream().map(Reason::text).toList();
+        var shown = ExpectedReportsTest.withoutMeasurements(String.join(" ", lines));
+        var verdict = ExpectedReportsTest.withoutMeasurements(terminal.verdict());
+        assertTrue(!verdict.isEmpty() && shown.startsWith(verdict), shown + "\n" + terminal);
+        assertEquals(
+                warnings(terminal),
+                lines.stream().filter(it -> it.startsWith("Warning: ")).toList());
+    }
+
+    private static List<String> warnings(Run terminal) {
+        return terminal.out()
+                .replaceAll("\\R +", " ")
+                .lines()
+                .filter(it -> it.startsWith("Warning: "))
+                .toList();
+    }
+
+    private static Subject subject(String spec) {
+        var loaded = Loader.load(spec);
+        var settings = loaded.variant().map(Variant::settings).orElse(Map.of());
+        return new Subject(
+                spec,
+                loaded,
+                loaded.model().within(settings, Optional.empty()),
+                Plan.DEFAULT.withWorkers(1),
+                "");
+    }
+}

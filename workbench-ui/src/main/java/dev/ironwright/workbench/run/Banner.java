@@ -1,0 +1,51 @@
+package dev.ironwright.workbench.run;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Document;
+
+import java.util.ArrayList;
+
+/// The contents of the status banner at the top of the window. Only the headline is required.
+///
+/// @param evidence values or a source location, shown in a monospaced font
+/// @param warnings the warnings of a check, one per line
+public record Banner(Mood mood, String headline, String detail, String evidence, String warnings) {
+
+    private static final int LINE = 110;
+
+    public Banner(Mood mood, String headline, String detail, String evidence) {
+        this(mood, headline, detail, evidence, "");
+    }
+
+    /// Renders the summary of a check of the named model.
+    public static Banner of(String model, Document summary) {
+        var detail = new ArrayList<String>();
+        var evidence = new ArrayList<String>();
+        for (var block : summary.body()) {
+            if (block instanceof Block.Code code) {
+                evidence.add(shortened(code.text()));
+            } else if (block instanceof Block.Text text && !text.text().isEmpty()) {
+                detail.add(text.text());
+            }
+        }
+        var verdict = summary.conclusion().getFirst();
+        var oneLine = String.join("   ", evidence);
+        return new Banner(
+                verdict.mood(),
+                model + " · " + shortened(verdict.toString()),
+                String.join(" ", detail),
+                oneLine.length() <= LINE ? oneLine : String.join("\n", evidence),
+                summary.warnings().stream().map(Sentence::toString).collect(joining("\n")));
+    }
+
+    /// Omits the middle of a very long text, which is usually a large value.
+    private static String shortened(String text) {
+        return text.length() <= 3 * LINE
+                ? text
+                : text.substring(0, 2 * LINE) + "…" + text.substring(text.length() - LINE / 2);
+    }
+}

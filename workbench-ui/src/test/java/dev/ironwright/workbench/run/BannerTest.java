@@ -1,0 +1,102 @@
+package dev.ironwright.workbench.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.workbench.fixtures.Relays;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Optional;
+
+class BannerTest {
+
+    @Test
+    void holdingSaysWhatItRestsOn() {
+        var summary = words(new Verdict.Holds());
+        assertEquals(Mood.GOOD, summary.mood());
+        assertEquals(
+                "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is"
+                        + " met.",
+                summary.headline());
+        assertEquals(
+                "288 distinct states, 864 generated, 144 left on the queue, depth 7, 0.21 s;"
+                        + " fingerprint collision probability 2.2e-15. Goals reached: Started.",
+                summary.detail());
+        assertEquals(
+                "Warning: Take was never enabled.\nWarning: NeverTwice was never evaluated:"
+                        + " no explored state has values for its parameters.",
+                summary.warnings());
+    }
+
+    @Test
+    void stoppingEarlyIsNotHolding() {
+        var summary = words(new Verdict.HoldsWithin(Limit.CANCELLED, 14, List.of("Done")));
+        assertEquals(Mood.CAUTION, summary.mood());
+        assertEquals(
+                "relay · No violation in all behaviours of up to 14 states; stopped on request.",
+                summary.headline());
+        assertTrue(summary.detail().contains("This is not a proof"), summary::detail);
+        assertTrue(summary.detail().contains("Goals not reached so far: Done."), summary::detail);
+    }
+
+    @Test
+    void aViolationNamesTheTuple() {
+        var summary = words(Relays.violated());
+        assertEquals(Mood.BAD, summary.mood());
+        assertEquals(
+                "relay · Violated: NeverTwice[runner=runner1] is false after 4 steps.",
+                summary.headline());
+        assertEquals("runner=runner1 (token=true, had=2)", summary.evidence());
+    }
+
+    @Test
+    void finishedAndStuckAreTwoVerdicts() {
+        assertEquals(
+                "relay · Deadlock: after 4 steps no action is enabled,"
+                        + " and the state is not declared Final.",
+                words(new Verdict.Deadlock(Relays.lostToken())).headline());
+    }
+
+    @Test
+    void aGoalThatIsNeverReachedIsBad() {
+        var summary = words(new Verdict.Unreached(List.of("Won", "Lost")));
+        assertEquals(Mood.BAD, summary.mood());
+        assertEquals(
+                "relay · Not reached: Won and Lost are true"
+                        + " in none of the 288 states within the bounds.",
+                summary.headline());
+    }
+
+    @Test
+    void aMistakeSaysWhereAndTheUsualCause() {
+        var mistake =
+                new Mistake(
+                        Mistake.Kind.STEP_THREW,
+                        new Mistake.Site(
+                                "Relay$Hand",
+                                "step",
+                                7,
+                                Optional.of("Hand"),
+                                Optional.of("runner0")),
+                        "a step throws nothing: thrown=ArithmeticException",
+                        "Guard the division.");
+        var summary = words(new Verdict.Failed(mistake, Optional.empty()));
+        assertEquals(
+                "relay · Error: a step throws nothing: thrown=ArithmeticException.",
+                summary.headline());
+        assertEquals("Guard the division.", summary.detail());
+        assertEquals("in Hand   runner0", summary.evidence());
+    }
+
+    private static Banner words(Verdict verdict) {
+        var subject = Relays.subject();
+        return Banner.of(
+                subject.name(), subject.document(Relays.decided(Relays.report(verdict))).summary());
+    }
+}
