@@ -83,7 +83,7 @@ class NewTest {
     void aNameThatNoClassCanHaveIsRefused(String name) {
         var run = Run.of("new", folder.resolve(name).toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("no Java class can be named after it"), run.err());
+        assertTrue(run.err().contains("cannot derive a Java class name"), run.err());
         assertTrue(Files.notExists(folder.resolve(name)));
     }
 

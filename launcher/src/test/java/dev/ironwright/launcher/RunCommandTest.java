@@ -35,7 +35,7 @@ class RunCommandTest {
                     lock --replica 0 --config none.conf --transport udp | --transport is said by the configuration
                     lock --transport quic        | --transport=quic wanted=tcp or udp
                     lock --app counter           | no such parameter: wanted=application
-                    lock --app Mine.java         | takes no class of your own, as iron-rsl does: model=lock
+                    lock --app Mine.java         | such as iron-rsl; there is none in lock
                     lock --set nonsense=1        | no such parameter: wanted=nonsense
                     lock --local none            | --local
                     lock --bench 1s              | serves no clients

@@ -1,10 +1,10 @@
 package dev.ironwright.protocols.generator;
 
-/// Where a generated project says the same as an action of the model.
+/// The location of the generated method that implements a model action.
 ///
-/// @param type the generated class, by its full name
-/// @param method the method's name; no other method of the class has it
-/// @param path the file
-/// @param firstLine from 1, the first line of the doc comment
-/// @param lastLine inclusive
+/// @param type the fully qualified name of the generated class
+/// @param method the method name, unique within the class
+/// @param path the source file, relative to the project
+/// @param firstLine the first line of the doc comment, starting at 1
+/// @param lastLine the last line of the method, inclusive
 public record ActionMethod(String type, String method, String path, int firstLine, int lastLine) {}

@@ -11,7 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// Tells apart what would be generated differently: by the text of the model and by the generator.
+/// Computes the cache key of generated code from the model's sources and the generator's build.
 final class CacheKey {
 
     private static final int DIGITS = 16;
@@ -28,11 +28,11 @@ final class CacheKey {
             sha.update(generator().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(sha.digest()).substring(0, DIGITS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JDK", e);
         }
     }
 
-    /// The jar of the generator with its time, or the newest of its classes.
+    /// Identifies the generator's build by its location and latest modification time.
     private static String generator() throws IOException {
         var source = Generator.class.getProtectionDomain().getCodeSource();
         if (source == null) {
@@ -45,7 +45,8 @@ final class CacheKey {
             }
             return source.getLocation() + " " + newest;
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("the generator is not where it should be", e);
+            throw new IllegalStateException(
+                    "cannot locate the generator's classes; reinstall Ironwright", e);
         }
     }
 }

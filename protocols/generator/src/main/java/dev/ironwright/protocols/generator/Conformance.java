@@ -10,17 +10,18 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// Conformance test: whether generated code does what the model does, on every cell that an
-/// exploration reached.
+/// The result of testing generated code against its model. Each test case is a [Cell]: an
+/// action evaluated on one host state and input that the model checker reached.
 public sealed interface Conformance {
 
-    /// Every answer was the same. This, and nothing less, is a pass.
+    /// The generated code matched the model in every test case. This is the only passing
+    /// result.
     record Same(Counts counts) implements Conformance {}
 
-    /// Some answers differ.
+    /// The generated code differed from the model in at least one test case.
     ///
-    /// @param differing how many
-    /// @param first the first few of them
+    /// @param differing the number of mismatches
+    /// @param first the first few mismatches
     record Different(Counts counts, long differing, List<Mismatch> first) implements Conformance {
 
         public Different {
@@ -28,7 +29,7 @@ public sealed interface Conformance {
         }
     }
 
-    /// The generated code does not compile, which is a fault of the generator.
+    /// The project could not be tested because it does not compile.
     record Uncompilable(List<String> errors) implements Conformance {
 
         public Uncompilable {
@@ -36,10 +37,10 @@ public sealed interface Conformance {
         }
     }
 
-    /// What was compared.
+    /// The number of comparisons that a conformance test made.
     ///
-    /// @param starts hosts whose start was compared
-    /// @param cells cells that were run
+    /// @param starts hosts whose initial states were compared
+    /// @param cells action evaluations that were compared
     /// @param messages distinct messages that were encoded and decoded
     record Counts(long starts, long cells, long messages) {
 
@@ -49,14 +50,14 @@ public sealed interface Conformance {
         }
     }
 
-    /// An answer that differs.
+    /// A test case in which the generated code and the model produced different outcomes.
     ///
-    /// @param where the action with its parameters, host, state and what it read
-    /// @param expected the model's answer
-    /// @param got the generated code's answer
+    /// @param where the action, its parameters, the host, its state and the input
+    /// @param expected the model's outcome
+    /// @param got the generated code's outcome
     record Mismatch(String where, String expected, String got) {}
 
-    /// The same, of what was compared before, too.
+    /// Returns this result with the counts of earlier comparisons added.
     default Conformance after(Counts before) {
         return switch (this) {
             case Same(var counts) -> new Same(counts.and(before));
@@ -66,25 +67,26 @@ public sealed interface Conformance {
         };
     }
 
-    /// True when every answer was the same.
+    /// Returns true if the generated code matched the model in every test case.
     default boolean passed() {
         return this instanceof Same;
     }
 
-    /// Compiles the project in memory and runs every cell through it.
+    /// Compiles the project in memory and tests it on every cell and every host's initial
+    /// state.
     ///
-    /// From the state of a cell and what it read, the generated method must skip for the same reason,
-    /// or reach the same states and send the same packets, in the same order where the network keeps
-    /// order; every message sent must survive its codec. The start of every host is compared too.
+    /// Each generated method must be disabled for the same reason as the model's action, or
+    /// reach the same states and send the same packets. Packet order matters on ordered
+    /// networks. Every message sent must also round-trip through the codec.
     static Conformance check(
             Loaded loaded, GeneratedProject project, Iterable<Cell> cells, Instance instance) {
         return check(loaded, project, List.of(new Reached(instance, cells)));
     }
 
-    /// The cells that were reached in one instance of a model.
+    /// A model with fixed bounds, and the action evaluations recorded while checking it.
     record Reached(Instance instance, Iterable<Cell> cells) {}
 
-    /// Compiles the project once and compares several instances, up to the first that differs.
+    /// Compiles the project once and tests several instances, stopping at the first that fails.
     static Conformance check(Loaded loaded, GeneratedProject project, List<Reached> reached) {
         var compiled = InMemory.compile(project.sources());
         if (!compiled.errors().isEmpty()) {

@@ -25,12 +25,11 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A class that implements an interface of generated code, compiled from one file.
+/// A user-supplied implementation of a protocol's extension interface, compiled from one file.
 ///
 /// @param service the name of the interface
-/// @param name the name of the class
-/// @param isRecord whether it is a record
-/// @param classes it and what is declared beside it
+/// @param name the name of the implementing class
+/// @param classes the bytecode of all classes in the file, by binary name
 record CustomClass(String service, String name, boolean isRecord, Map<String, byte[]> classes) {
 
     private static final String SERVICES = "META-INF/services";
@@ -41,20 +40,18 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     static CustomClass of(String protocol, List<Path> places, Path source) throws IOException {
         var service = service(protocol, places);
         if (!Files.isRegularFile(source)) {
-            throw new GenerationException("there is no such file: " + source);
+            throw new GenerationException("no such file: " + source);
         }
         var collections = service.substring(0, service.lastIndexOf('.')) + ".runtime";
         return of(service, places, source, TextFile.read(source), collections);
     }
 
-    /// The same class for the model that the code was generated from, which has the interface too.
-    ///
-    /// @param model the protocol's class
+    /// Recompiles the class against the model's version of the interface.
     CustomClass in(Class<?> model, Path source) throws IOException {
         if (!Protocol.class.getClassLoader().equals(model.getClassLoader())) {
             throw new GenerationException(
-                    "steps with a class of your own are followed through a built-in protocol,"
-                            + " without a seeded bug: model="
+                    "checking a step log with a custom class requires a built-in"
+                            + " protocol without a variant, but the model is "
                             + model.getSimpleName());
         }
         int end = service.lastIndexOf('.');
@@ -70,8 +67,8 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                         StableSet.class.getPackageName());
         if (!custom.isRecord) {
             throw new GenerationException(
-                    "steps are followed with a class that is a record, since they are compared by"
-                            + " its components: class="
+                    "checking a step log compares states by their record components;"
+                            + " declare this class as a record: "
                             + custom.name);
         }
         return custom;
@@ -93,7 +90,9 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
             throw new GenerationException(
                     compiled.errors().stream()
                             .map(Compiled.Fault::toString)
-                            .collect(Collectors.joining("\n", "does not compile:\n", "")));
+                            .collect(
+                                    Collectors.joining(
+                                            "\n", "the custom class does not compile:\n", "")));
         }
         var loader = new MemoryLoader(compiled.classes(), GeneratedServers.loader(places));
         var found = new ArrayList<String>();
@@ -104,7 +103,8 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
         }
         if (found.size() != 1) {
             throw new GenerationException(
-                    "one public class with a public constructor without parameters implements %s: file=%s found=%s"
+                    ("expected exactly one public implementation of %s with a public"
+                                    + " no-argument constructor in %s, but found %s")
                             .formatted(service, source, found));
         }
         var name = found.getFirst();
@@ -124,7 +124,9 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
             }
         }
         throw new GenerationException(
-                "the protocol takes no class of your own, as iron-rsl does: model=" + protocol);
+                "custom classes require a protocol with an extension interface, such"
+                        + " as iron-rsl; there is none in "
+                        + protocol);
     }
 
     private static List<String> options(List<Path> places) {
@@ -140,7 +142,7 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
         try {
             return loader.loadClass(name);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("a class is gone that was just there: " + name, e);
+            throw new IllegalStateException("cannot load the compiled class " + name, e);
         }
     }
 
@@ -152,7 +154,7 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                         .anyMatch(constructor -> constructor.getParameterCount() == 0);
     }
 
-    /// Writes what `java` needs to find it.
+    /// Writes the class files and their service provider entry.
     void writeTo(Path folder) throws IOException {
         for (var each : classes.entrySet()) {
             var file = folder.resolve(each.getKey().replace('.', '/') + ".class");

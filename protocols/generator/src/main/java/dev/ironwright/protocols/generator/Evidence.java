@@ -2,12 +2,12 @@ package dev.ironwright.protocols.generator;
 
 import java.util.Map;
 
-/// A summary of the check behind a generated project; its README says so.
+/// A summary of the model check and conformance test, for a generated project's README.
 ///
-/// @param command the command line that checks the model in the same way
-/// @param bounds the bounds of the exploration, as written
+/// @param command the command line that repeats the check
+/// @param bounds the bounds of the check, by name
 /// @param verdict the verdict's label, such as `holds`
-/// @param states the distinct states that were explored
-/// @param cells the reached cells that the generated code was run on, every one with the same answer
+/// @param states the number of distinct states explored
+/// @param cells the number of action evaluations on which the generated code matched the model
 public record Evidence(
         String command, Map<String, String> bounds, String verdict, long states, long cells) {}

@@ -2,5 +2,5 @@ package dev.ironwright.protocols.generator;
 
 /// A file of a generated project.
 ///
-/// @param path from the project's folder, with `/` between its parts
+/// @param path the path relative to the project folder, separated by `/`
 public record GeneratedFile(String path, String text) {}

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A generated implementation: the files of a Maven project, and where each action is in them.
+/// A generated Maven project, held in memory, with a mapping from the model to its code.
 ///
 /// @param name the model's name
-/// @param files in the order in which a reader would open them
-/// @param actions by the name of the action record
-/// @param hosts the generated class of each role, by the binary name of the role's state
-/// @param types the generated class of each type of the model that was carried over, by binary names
+/// @param files the files, in suggested reading order
+/// @param actions the generated method of each action, by action name
+/// @param hosts the generated class of each role, by the binary name of the role's state type
+/// @param types the generated counterpart of each model type, both as binary names
 public record GeneratedProject(
         String name,
         List<GeneratedFile> files,
@@ -31,13 +31,13 @@ public record GeneratedProject(
         types = Map.copyOf(types);
     }
 
-    /// The file with this path.
+    /// Returns the file with the given relative path, if any.
     public Optional<GeneratedFile> file(String path) {
         return files.stream().filter(file -> file.path().equals(path)).findFirst();
     }
 
-    /// The class that the runtime starts hosts with, a `HostCode`; none where something is used that a
-    /// running host does not have.
+    /// Returns the name of the server's main class, which implements `HostCode`. The result is
+    /// empty if the model uses features that servers do not support.
     public Optional<String> server() {
         return files.stream()
                 .filter(file -> file.path().endsWith("Server.java"))
@@ -52,7 +52,7 @@ public record GeneratedProject(
                 .replace('/', '.');
     }
 
-    /// The Java files that are no tests, by path.
+    /// Returns the main Java sources by path.
     public Map<String, String> sources() {
         var sources = new LinkedHashMap<String, String>();
         for (var file : files) {
@@ -63,7 +63,7 @@ public record GeneratedProject(
         return sources;
     }
 
-    /// What this project is when it has been compiled.
+    /// Describes the compiled project for conformance testing.
     Target target(ClassLoader loader) {
         var base = hosts.values().iterator().next();
         base = base.substring(0, base.lastIndexOf('.'));
@@ -78,7 +78,7 @@ public record GeneratedProject(
         return new Target(loader, base + ".runtime", hosts, methods, types, codec);
     }
 
-    /// The same project, with a README that says how it was checked.
+    /// Returns a copy whose README reports the given check.
     public GeneratedProject checked(Evidence evidence) {
         var rewritten =
                 files.stream()
@@ -92,7 +92,7 @@ public record GeneratedProject(
         return new GeneratedProject(name, rewritten, actions, hosts, types);
     }
 
-    /// The same project with the runtime that it runs on, so that it builds by itself.
+    /// Returns a copy that includes the server runtime's sources, so that it builds standalone.
     public GeneratedProject withRuntime() {
         if (server().isEmpty()) {
             return this;
@@ -102,25 +102,24 @@ public record GeneratedProject(
         return new GeneratedProject(name, all, actions, hosts, types);
     }
 
-    /// Writes all files below this folder, which is created when it is not there.
+    /// Writes the project to a folder, creating it if necessary. In a previously generated
+    /// folder, unmodified files are replaced, or deleted if they are obsolete.
     ///
-    /// A folder that this method wrote before is brought up to date: what it wrote and nobody
-    /// changed since is replaced, or removed when it is no longer part of the project.
-    ///
-    /// @throws GenerationException when the folder holds anything else, when a file that was
-    ///     generated was changed since, or when it cannot be written
+    /// @throws GenerationException if the folder is neither empty nor previously generated, a
+    ///   user's file or edit would be overwritten, or writing fails
     public void writeTo(Path folder) {
         writeTo(folder, HandWritten.NONE);
     }
 
-    /// The same, but files that were changed by hand stay as they are.
+    /// Like [#writeTo(Path)], but preserves the given edited files.
     public void writeTo(Path folder, HandWritten kept) {
         new ProjectWriter(folder).write(files, kept.changed().keySet());
     }
 
-    /// Writes all files below this folder, over whatever is in their way. Other files stay.
+    /// Writes the project to a folder, overwriting files with the same paths and keeping
+    /// others.
     ///
-    /// @throws GenerationException when they cannot be written
+    /// @throws GenerationException if writing fails
     public void replaceIn(Path folder) {
         new ProjectWriter(folder).replace(files);
     }

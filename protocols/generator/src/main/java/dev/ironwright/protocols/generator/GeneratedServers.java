@@ -21,10 +21,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The servers of a protocol, generated and compiled, as classes that a `java` command can start.
+/// The compiled server classes of a protocol, ready to start in child JVMs.
 ///
-/// @param code the same code in this process: clients need it, and whoever writes a configuration
-/// @param places the folders with the classes, in the order in which they are looked through
+/// @param code the server code loaded into this JVM, for creating clients and configurations
+/// @param places the class folders, in class path order
 public record GeneratedServers(HostCode code, List<Path> places) {
 
     private static final String RESOURCES = "src/main/resources/";
@@ -33,7 +33,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         places = List.copyOf(places);
     }
 
-    /// Starts a server when `--host NAME --config FILE` is added.
+    /// Returns the command that starts a server. Append `--host NAME --config FILE`.
     public List<String> command() {
         var path =
                 Stream.concat(
@@ -50,12 +50,12 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                 code.getClass().getName());
     }
 
-    /// The same servers with a class of somebody else's, where the protocol lets others implement an
+    /// Returns these servers with a custom implementation of the protocol's extension
     /// interface.
     ///
-    /// @param source a Java file with one class that implements it
-    /// @param cache gets a folder with what it is compiled to
-    /// @throws GenerationException when it does not compile, or is no such class
+    /// @param source a Java file with exactly one implementation
+    /// @param cache the folder under which the compiled classes are stored
+    /// @throws GenerationException if the file does not compile or has no suitable class
     public GeneratedServers with(Path source, Path cache) throws IOException {
         var custom = CustomClass.of(code.protocol(), places, source);
         var classes = cache.resolve("custom-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
@@ -64,10 +64,9 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         return new GeneratedServers(instance(all, code.getClass().getName()), all);
     }
 
-    /// The model that these servers were generated from, with the same class of somebody else's as
-    /// [#with].
+    /// Adds a custom class to the model, as [#with] does to the servers.
     ///
-    /// @throws GenerationException when it does not compile, or is no such class
+    /// @throws GenerationException if the file does not compile or has no suitable class
     public Loaded extend(Loaded model, Path source, Path cache) throws IOException {
         var custom = CustomClass.of(code.protocol(), places, source);
         var classes = cache.resolve("model-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
@@ -75,22 +74,26 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         return Loader.extended(model, classes);
     }
 
-    /// Compiles the project into this folder.
+    /// Compiles the project into the given folder.
     ///
-    /// @throws GenerationException when the protocol cannot run outside of the model
+    /// @throws GenerationException if the protocol cannot run as a server
     public static GeneratedServers compile(GeneratedProject project, Path classes)
             throws IOException {
         var name =
                 project.server()
                         .orElseThrow(() ->
                                 new GenerationException(
-                                        "the protocol uses what running hosts do not have: model="
+                                        "servers require messages, serializable state"
+                                                + " and action parameters with known ranges; no"
+                                                + " server can be generated for "
                                                 + project.name()));
         var compiled = InMemory.compile(project.sources());
         if (!compiled.errors().isEmpty()) {
             throw new GenerationException(
-                    "the generated code does not compile, which is a fault of the generator:"
-                            + " model=%s errors=%s".formatted(project.name(), compiled.errors()));
+                    "the generated code does not compile;"
+                            + (" report this generator bug with the model %s and these"
+                                            + " errors: %s")
+                                    .formatted(project.name(), compiled.errors()));
         }
         for (var each : compiled.classes().entrySet()) {
             var file = classes.resolve(each.getKey().replace('.', '/') + ".class");
@@ -105,10 +108,11 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         return new GeneratedServers(instance(List.of(classes), name), List.of(classes));
     }
 
-    /// Compiles the servers of a model into a folder of this one, unless that was done before.
+    /// Generates and compiles a model's servers, or reuses a cached build.
     ///
-    /// @param cache for the servers of all models; what is in it may be deleted at any time
-    /// @throws GenerationException when the protocol cannot be generated or cannot run
+    /// @param cache the cache folder for all models; its contents are rebuilt if deleted
+    /// @throws GenerationException if the protocol cannot be generated or cannot run as a
+    ///   server
     public static GeneratedServers cached(Loaded loaded, Path cache) throws IOException {
         var name = loaded.name().replaceAll("[^\\w-]", "-") + "-" + CacheKey.of(loaded);
         var folder = cache.resolve(name);
@@ -119,14 +123,12 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         }
         var project = Generator.generate(loaded);
         var servers = compile(project, folder);
-        // Written last, and only then seen by others.
+        // Write the marker last, so that other processes never use an incomplete build.
         CustomClass.replace(mark, project.server().orElseThrow().getBytes(UTF_8));
         return servers;
     }
 
-    /// Where the user's caches are.
-    ///
-    /// @param environment the variables of the process
+    /// Returns the default cache folder, honoring `XDG_CACHE_HOME` in the given environment.
     public static Path cache(Map<String, String> environment) {
         var home = Path.of(System.getProperty("user.home"), ".cache").toString();
         var caches = environment.getOrDefault("XDG_CACHE_HOME", home);
@@ -141,7 +143,8 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                     .getDeclaredConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the generated servers cannot be made: " + name, e);
+            throw new IllegalStateException(
+                    "cannot instantiate the generated server class " + name, e);
         }
     }
 

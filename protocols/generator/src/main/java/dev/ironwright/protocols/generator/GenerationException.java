@@ -1,6 +1,6 @@
 package dev.ironwright.protocols.generator;
 
-/// A model cannot be generated, or a generated project not be written; the message says why.
+/// Thrown when code cannot be generated from a model, or the project cannot be written.
 public final class GenerationException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

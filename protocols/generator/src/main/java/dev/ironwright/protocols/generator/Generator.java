@@ -24,23 +24,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Generates the implementation of a protocol that is made of hosts and messages. Start here.
+/// Generates a Java implementation of a message-passing protocol from its model.
+///
+/// ```java
+/// GeneratedProject project = Generator.generate(loaded);
+/// project.withRuntime().writeTo(Path.of("lock-server"));
+/// ```
 public final class Generator {
 
     private record Subject(String name, List<SourceFile> files) {}
 
-    /// The window shows the implementation, draws states in its words and starts it.
+    /// Recent results. Several workbench views request the same project.
     private static final Cache<Subject, GeneratedProject> LATEST =
             CacheBuilder.newBuilder().maximumSize(8).softValues().build();
 
     private Generator() {}
 
-    /// The implementation as a Maven project; nothing is written yet.
+    /// Generates a Maven project in memory. Each role becomes a class with mutable fields, and
+    /// each action becomes a method. The result compiles; use [Conformance] to test it against
+    /// the model.
     ///
-    /// Every action of every role becomes a method of a class with mutable fields. What is written
-    /// compiles. Whether it does what the model does is for [Conformance] to say.
-    ///
-    /// @throws GenerationException when the protocol uses shared variables, or has no source text
+    /// @throws GenerationException if the model has no source code or uses an unsupported
+    ///   feature, such as shared variables
     public static GeneratedProject generate(Loaded loaded) {
         var subject = new Subject(loaded.name(), List.copyOf(loaded.sources().files()));
         var known = LATEST.getIfPresent(subject);
@@ -64,12 +69,13 @@ public final class Generator {
         }
     }
 
-    /// Paths on the modeller's machine are nobody else's business.
+    /// Strips the folder, so that local paths do not appear in generated code.
     private static SourceFile plain(SourceFile file) {
         return new SourceFile(file.simpleName(), file.text());
     }
 
-    /// A project that compiles: an action whose method does not is kept in its own form.
+    /// Generates the project, copying an action verbatim if its rewritten form does not
+    /// compile.
     private static Project compiling(
             String name, ModelSource source, List<Role> roles, Instance instance) {
         var verbatim = new HashSet<String>();
@@ -82,12 +88,16 @@ public final class Generator {
             if (!verbatim.addAll(blamed(project, errors))) {
                 if (!Loader.classPath(instance.model()).isEmpty()) {
                     throw new GenerationException(
-                            "generated code cannot use libraries from --class-path: model=%s; add the sources that the actions and states need to the model's project"
+                            ("the code generated for %s cannot use libraries from"
+                                            + " --class-path; add the sources that the actions and"
+                                            + " states need to the model's project")
                                     .formatted(name));
                 }
                 throw new GenerationException(
-                        "the generated code does not compile, which is a fault of the generator:"
-                                + " model=%s errors=%s".formatted(name, errors));
+                        "the generated code does not compile;"
+                                + (" report this generator bug with the model %s and"
+                                                + " these errors: %s")
+                                        .formatted(name, errors));
             }
         }
     }
@@ -98,7 +108,8 @@ public final class Generator {
         return InMemory.compile(sources).errors();
     }
 
-    /// The actions whose methods have errors; when errors lie elsewhere, all actions of that class.
+    /// Returns the actions with compile errors. An error outside them counts for the whole
+    /// class.
     private static Set<String> blamed(Project project, List<Compiled.Fault> errors) {
         var blamed = new HashSet<String>();
         for (var error : errors) {

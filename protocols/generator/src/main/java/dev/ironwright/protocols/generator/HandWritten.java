@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What was written by hand in the folder of a generated project.
+/// The files that a user has edited or added in a generated project.
 ///
-/// A class of a host may be written anew, with whatever is fast inside of it, as long as its
-/// constructor, its methods and the accessors of its state stay: they say which state of the model it
-/// is in, and by them it is held to the model as generated code is.
+/// A host class may be reimplemented, for example for speed, as long as it keeps its
+/// constructor, action methods and state accessors. [Conformance] uses these to test it against
+/// the model.
 ///
-/// @param changed files that were generated and are another text now, by path
-/// @param added Java files that were never generated, by path
+/// @param changed the contents of edited generated files, by path
+/// @param added the contents of added Java files, by path
 public record HandWritten(Map<String, String> changed, Map<String, String> added) {
 
-    /// Where everything is as it was generated.
+    /// No edited or added files.
     public static final HandWritten NONE = new HandWritten(Map.of(), Map.of());
 
     private static final String SOURCES = "src/main/java";
@@ -32,10 +32,10 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         added = Collections.unmodifiableMap(new LinkedHashMap<>(added));
     }
 
-    /// Finds it; a folder that is not there, or holds no generated project, has nothing.
+    /// Finds the edited and added files in a folder. A missing folder has none.
     ///
-    /// @param project what would be written there now
-    /// @throws GenerationException when a file cannot be read
+    /// @param project the project that is about to be written to the folder
+    /// @throws GenerationException if a file cannot be read
     public static HandWritten in(Path folder, GeneratedProject project) {
         var writer = new ProjectWriter(folder);
         var changed = new LinkedHashMap<String, String>();
@@ -52,9 +52,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
             return new HandWritten(changed, added);
         } catch (IOException e) {
             throw new GenerationException(
-                    "a file that was written by hand cannot be read: folder=%s cause=%s"
-                            .formatted(folder, e.getMessage()),
-                    e);
+                    "cannot read the edited files in %s: %s".formatted(folder, e.getMessage()), e);
         }
     }
 
@@ -71,13 +69,13 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         }
     }
 
-    /// Editors and macOS leave files that begin with a dot beside those that one writes.
+    /// Ignores the hidden files that editors and macOS create.
     private static boolean isJava(Path file) {
         var name = file.getFileName().toString();
         return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);
     }
 
-    /// Their paths, the changed ones first.
+    /// Returns the paths of the edited files, followed by those of the added files.
     public List<String> paths() {
         return Stream.concat(changed.keySet().stream(), added.keySet().stream()).toList();
     }
@@ -86,7 +84,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         return changed.isEmpty() && added.isEmpty();
     }
 
-    /// The project with these files in the place of the generated ones, to be compiled and run.
+    /// Returns the project with these edits and additions applied.
     public GeneratedProject in(GeneratedProject project) {
         var files = new ArrayList<GeneratedFile>();
         for (var file : project.files()) {

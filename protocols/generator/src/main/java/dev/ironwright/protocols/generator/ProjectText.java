@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
-/// Turns what was put together into a project as its users see it.
+/// Converts an internal [Project] to a [GeneratedProject] and adds check results to its README.
 final class ProjectText {
 
     private ProjectText() {}
@@ -31,13 +31,13 @@ final class ProjectText {
     }
 
     private static String unchecked(String name) {
-        return ("It was not: this project was generated without an exploration of its model."
-                        + " `ironwright generate %s` explores the model and runs everything that it"
-                        + " reaches through this code.")
+        return ("This project was generated without checking its model. Run `ironwright generate"
+                        + " %s` to check the model and test this code against every explored"
+                        + " transition.")
                 .formatted(name);
     }
 
-    /// The README with another account of how the code was checked.
+    /// Replaces the README section that describes how the code was checked.
     static String checked(String readme, Evidence evidence) {
         int begin = readme.indexOf(Readme.CHECKED) + Readme.CHECKED.length();
         int end = readme.indexOf(Readme.AFTER_CHECKED);
@@ -50,10 +50,10 @@ final class ProjectText {
                         .map(entry -> "`" + entry.getKey() + "=" + entry.getValue() + "`")
                         .collect(Collectors.joining(", "));
         return """
-        The model was explored with %s: **%s**, %,d distinct states. Each host state that was reached
-        was put together with each packet that it met there, %,d cells in all, and every cell was run
-        through these classes: all of them skipped for the same reason, or went to the same state
-        and sent the same packets. Every message that was sent came out of the codec as it went in.
+        The model was checked with %s: **%s**, %,d distinct states. These classes were then tested
+        on all %,d cells, the combinations of action, host state and input that the check reached.
+        In each, they skipped the action for the same reason as the model, or reached the same state
+        and sent the same packets. Every message sent also round-tripped through the codec.
 
         ```
         %s

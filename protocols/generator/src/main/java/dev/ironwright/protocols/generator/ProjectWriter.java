@@ -13,15 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Writes a project into a folder, and never over what somebody else wrote.
-///
-/// A file in the folder lists what was generated, with a digest of each text; by it a later writer
-/// tells its own files from those of others and from those that were changed since.
+/// Writes a generated project to a folder without overwriting the user's work. A manifest of
+/// paths and SHA-256 digests distinguishes generated files from edited and added ones.
 record ProjectWriter(Path folder) {
 
     private static final String LIST = ".ironwright-generated";
 
-    /// A file that was generated, in one of the texts that it may have.
+    /// A manifest entry: the path and digest of one generated version of a file.
     private record Entry(String path, String digest) {
 
         static Entry of(GeneratedFile file) {
@@ -52,7 +50,7 @@ record ProjectWriter(Path folder) {
                 });
     }
 
-    /// Replaces what is in the way. Files that were generated before and are no more part of it stay.
+    /// Overwrites existing files unconditionally, and keeps obsolete ones.
     void replace(List<GeneratedFile> files) {
         write(files, Set.of(), List::of);
     }
@@ -75,7 +73,7 @@ record ProjectWriter(Path folder) {
         return entries().stream().anyMatch(entry -> entry.path().equals(path));
     }
 
-    /// What was generated before, of which nothing was changed.
+    /// Reads the previous manifest and verifies that its files can be overwritten.
     @FunctionalInterface
     private interface Before {
         List<Entry> read() throws IOException;
@@ -86,7 +84,7 @@ record ProjectWriter(Path folder) {
             var old = before.read();
             var current = files.stream().map(Entry::of).toList();
             Files.createDirectories(folder);
-            // With both texts of each file, so that a write that fails half way can be repeated.
+            // List both versions of each file, so that an interrupted write can be repeated.
             list(Stream.concat(old.stream(), current.stream()).distinct().toList());
             for (var file : files) {
                 if (!kept.contains(file.path())) {
@@ -101,19 +99,18 @@ record ProjectWriter(Path folder) {
             list(current);
         } catch (IOException e) {
             throw new GenerationException(
-                    ("a generated project cannot be written: folder=%s cause=%s: %s; make room, or"
-                                    + " name another folder")
-                            .formatted(folder, e.getClass().getSimpleName(), e.getMessage()),
+                    ("cannot write the generated project to %s: %s; check the"
+                                    + " permissions and free space, or choose another folder")
+                            .formatted(folder, e.getMessage()),
                     e);
         }
     }
 
-    /// What was generated into the folder before.
     private List<Entry> listed() throws IOException {
         if (!Files.exists(folder.resolve(LIST)) && Files.exists(folder) && !isEmptyFolder()) {
             throw new GenerationException(
-                    "a project is generated into an empty folder, or one that was generated before:"
-                            + " folder=%s; name another folder".formatted(folder));
+                    "the output folder is neither empty nor a generated project:"
+                            + " %s; choose another folder".formatted(folder));
         }
         return entries();
     }
@@ -143,7 +140,7 @@ record ProjectWriter(Path folder) {
         var isOurs = old.stream().anyMatch(entry -> entry.path().equals(file.path()));
         if (!isOurs && Files.exists(folder.resolve(file.path()))) {
             throw new GenerationException(
-                    "a file that was not generated is in the way: file=%s; move it away, or name another"
+                    "generating would overwrite your file %s; move it, or choose another"
                                     .formatted(folder.resolve(file.path()))
                             + " folder");
         }
@@ -161,10 +158,10 @@ record ProjectWriter(Path folder) {
 
     private static GenerationException changedSince(Path file) {
         return new GenerationException(
-                "a generated file was changed since: file=%s; --keep keeps it where it does what the model"
+                ("the generated file %s has been edited; use --keep to keep it and"
+                                        + " test it against the model,")
                                 .formatted(file)
-                        + " does; or move it away to have it generated again, or name another"
-                        + " folder");
+                        + " move it to have it regenerated, or choose another folder");
     }
 
     private void list(List<Entry> entries) throws IOException {
@@ -174,7 +171,7 @@ record ProjectWriter(Path folder) {
         replace(folder.resolve(LIST), lines.toString());
     }
 
-    /// A reader finds the old text or the new one, never half of it.
+    /// Writes through a temporary file, so that readers never see partial contents.
     private static void replace(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         var fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -194,7 +191,7 @@ record ProjectWriter(Path folder) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JDK", e);
         }
     }
 }

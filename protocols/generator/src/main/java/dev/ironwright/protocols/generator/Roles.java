@@ -11,26 +11,25 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// The roles of a protocol with their actions, in the order of the source.
+/// Collects a protocol's roles (host types) and their actions, in source order.
 final class Roles {
 
     private Roles() {}
 
-    /// Hosts that share variables, or act together, do not meet in messages alone.
+    /// Rejects shared variables and two-host actions, which have no distributed implementation.
     static void refuseShared(String name, Instance instance) {
         for (var action : instance.model().actions()) {
             if (PairAction.class.isAssignableFrom(action.record())) {
                 throw new GenerationException(
-                        ("two hosts of a running system cannot act at once, so there is no"
-                             + " implementation to generate: model=%s action=%s; to get one, let"
-                             + " the one host send the other a message")
+                        ("cannot generate code for %s: action %s updates two hosts"
+                                        + " atomically; make one host send a message to the other"
+                                        + " instead")
                                 .formatted(name, action.name()));
             }
             if (HostSharedAction.class.isAssignableFrom(action.record()) || action.isOfNoHost()) {
                 throw new GenerationException(
-                        ("a protocol with shared variables is not made of hosts and messages, so"
-                             + " there is no implementation to generate: model=%s action=%s; to get"
-                             + " one, let hosts send each other what they share")
+                        ("cannot generate code for %s: action %s uses shared"
+                                        + " variables; make the hosts exchange messages instead")
                                 .formatted(name, action.name()));
             }
         }
@@ -45,7 +44,8 @@ final class Roles {
                 source.find(state)
                         .orElseThrow(() ->
                                 new Ungeneratable(
-                                        "the state of a role is declared in the model: state="
+                                        "a host's state type has no source code;"
+                                                + " declare it in the model: "
                                                 + state.getName()));
         var actions =
                 source.model().actions().stream()
@@ -60,7 +60,8 @@ final class Roles {
     private static Declared action(ModelSource source, ActionType action, Class<?> state) {
         if (action.state() != state) {
             throw new Ungeneratable(
-                    "an action is generated for one role: action=%s state=%s role=%s; write one action"
+                    ("action %s is declared for %s, a supertype of the role %s; write"
+                                            + " a separate action")
                                     .formatted(
                                             action.name(),
                                             action.state().getSimpleName(),

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The sources of the runtime, which come with it.
+/// Reads the server runtime's sources from its jar, for copying into generated projects.
 final class RuntimeSources {
 
     private static final String PACKAGE = "dev/ironwright/runtime";
@@ -26,7 +26,8 @@ final class RuntimeSources {
                 return below(jar.getPath("/"));
             }
         } catch (IOException e) {
-            throw new GenerationException("the runtime's sources cannot be read: " + place, e);
+            throw new GenerationException(
+                    "cannot read the server runtime's sources from " + place, e);
         }
     }
 
@@ -46,7 +47,8 @@ final class RuntimeSources {
                     name.startsWith(PACKAGE + "/simulation/") ? "src/test/java/" : "src/main/java/";
             return new GeneratedFile(sources + name, Files.readString(file));
         } catch (IOException e) {
-            throw new GenerationException("the runtime's sources cannot be read: " + file, e);
+            throw new GenerationException(
+                    "cannot read the server runtime's source file " + file, e);
         }
     }
 }

@@ -1,8 +1,8 @@
-/// Turns a model into a Maven project of plain Java, and checks the two against each other.
+/// Generates a Maven project from a model ([Generator]) and tests it against the transitions
+/// that the model checker explored ([Conformance]).
 ///
-/// Start at [Generator]; [Conformance] runs every reached cell of the model through the result.
-/// `source` reads the model's text, `steps` turns its actions into methods, `parts` writes the
-/// files around them, `compile` and `cells` run them.
+/// `source` parses the model, `steps` converts actions to methods, `parts` generates the files,
+/// `compile` compiles them, and `cells` compares their behavior with the model's.
 @NullMarked
 package dev.ironwright.protocols.generator;
 

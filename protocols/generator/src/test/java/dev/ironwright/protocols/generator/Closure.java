@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Cells of a model without an explorer: every state that a host gets into when any packet that was
-/// ever sent may come at any time. A superset of what is reachable.
+/// Computes conformance test cases without the model checker. It overapproximates the reachable
+/// host states by allowing any sent packet to arrive at any time.
 final class Closure {
 
     private record HostState(int host, Object state) {}

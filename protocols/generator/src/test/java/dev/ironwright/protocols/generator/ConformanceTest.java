@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Optional;
 
-/// A method that was broken on purpose is caught, and the cell is named.
+/// Tests that conformance testing detects and locates bugs injected into generated code.
 class ConformanceTest {
 
     private static final HostId FIRST = new HostId("host", 0);
@@ -47,7 +47,7 @@ class ConformanceTest {
                     Host.java        | 'out.send(at.next(),'   | 'out.send(at.self(),'   | Grant        | host0→host0
                     Host.java        | does not hold the lock  | holds no lock           | Grant        | holds no lock
                     Host.java        | epoch() <= epoch        | epoch() < epoch         | Accept       | goes to
-                    Host.java        | at.index() == 0 ? 1 : 0 | at.index()              | start of     | [true, 0]
+                    Host.java        | at.index() == 0 ? 1 : 0 | at.index()              | initial state of     | [true, 0]
                     LockServiceCodec.java       | to.int64(it.epoch())    | to.int64(0)             | Grant        | decoded as
                     LockServiceCodec.java       | from.tag()              | from.tag() + 1          | Grant        | decoded as Locked
                     Host.java        | return Step.taken();    | throw new Error("no");  | Grant        | throws

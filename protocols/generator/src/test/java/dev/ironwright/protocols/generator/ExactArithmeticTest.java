@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// What overflows in a model overflows in its generated code.
+/// Tests that generated code throws on the same integer overflows as its model.
 class ExactArithmeticTest {
 
     private static final String METER =

@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What is generated compiles without a warning, and its codec and the tests that come with it work.
+/// Tests that generated code compiles without warnings, and runs its codec and generated tests.
 class GeneratedCodeTest {
 
     private static final int FORK = 3;
@@ -69,12 +69,12 @@ class GeneratedCodeTest {
         var bytes = new byte[100_000];
         Arrays.fill(bytes, (byte) 1);
         bytes[0] = FORK;
-        assertTrue(refusal(bytes).contains("nested too deep"));
+        assertTrue(refusal(bytes).contains("nested deeper than the limit"));
     }
 
     @Test
     void aMessageThatIsTooLongIsRefused() throws ReflectiveOperationException {
-        assertTrue(refusal(new byte[1 << 28]).contains("too long"));
+        assertTrue(refusal(new byte[1 << 28]).contains("bytes, more than the limit"));
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The code of the models in the test resources, generated and compiled once for all tests.
+/// Generates and compiles each test model once, and shares the result between tests.
 final class GeneratedModels {
 
     private static final List<String> ALL =

@@ -38,6 +38,17 @@ class GeneratorTest {
     }
 
     @Test
+    void commentsDoNotAddSupportMethods() {
+        var comment = "/// The holder hands";
+        var misleading = "/// become(x) snapshot() perform(y)";
+        var model = Models.text("models/LockService.java").replace(comment, misleading);
+        var project = Generator.generate(Models.of("LockService.java", model));
+        assertEquals(
+                Models.text("golden/Host.txt").replace(comment, misleading),
+                text(project, "lockservice/Host.java"));
+    }
+
+    @Test
     void picturesAreLeftOut() {
         var text = Models.text("models/LockService.java").strip();
         var drawn =
@@ -101,8 +112,8 @@ class GeneratorTest {
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("Board.java", model)));
-        assertTrue(refused.getMessage().contains("action=Write"), refused::getMessage);
-        assertTrue(refused.getMessage().contains("hosts and messages"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("action Write"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("uses shared variables"), refused::getMessage);
     }
 
     @Test
@@ -130,7 +141,7 @@ class GeneratorTest {
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("Gossip.java", model)));
-        assertTrue(refused.getMessage().contains("action=Merge"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("action Merge"), refused::getMessage);
     }
 
     @Test
@@ -159,7 +170,7 @@ class GeneratorTest {
     @Test
     void theReadmeSaysHowTheCodeWasChecked() {
         var project = GeneratedModels.of("LockService");
-        assertTrue(GeneratedModels.readme(project).contains("It was not:"));
+        assertTrue(GeneratedModels.readme(project).contains("without checking its model"));
         var checked =
                 project.checked(
                         new Evidence(
@@ -168,13 +179,13 @@ class GeneratorTest {
                                 "holds",
                                 1234,
                                 56));
-        assertFalse(GeneratedModels.readme(checked).contains("It was not:"));
+        assertFalse(GeneratedModels.readme(checked).contains("without checking its model"));
         assertTrue(GeneratedModels.readme(checked).contains("`hosts=2`"));
         assertTrue(GeneratedModels.readme(checked).contains("1,234 distinct states"));
         assertTrue(
                 GeneratedModels.readme(checked)
                         .contains("./ironwright check lock-service --set hosts=2"));
-        assertTrue(GeneratedModels.readme(checked).contains("## What is not promised"));
+        assertTrue(GeneratedModels.readme(checked).contains("## Assumptions and limits"));
     }
 
     @Test
@@ -183,7 +194,7 @@ class GeneratorTest {
         var others = Models.load("Shapes").sources();
         var bare = new Loaded("lock", lock.model(), others, lock.variant(), List.of());
         var refused = assertThrows(GenerationException.class, () -> Generator.generate(bare));
-        assertTrue(refused.getMessage().contains("generated from its source"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("cannot find the source"), refused::getMessage);
     }
 
     private static String text(GeneratedProject project, String file) {

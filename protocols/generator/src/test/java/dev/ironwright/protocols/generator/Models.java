@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The models in the test resources.
+/// Loads the models in the test resources.
 final class Models {
 
     private Models() {}

@@ -45,7 +45,7 @@ class ProjectWriterTest {
     @Test
     void aFolderOfSomebodyElseIsRefused() throws IOException {
         Files.writeString(temporary.resolve("letter.txt"), "dear");
-        refuses("empty folder");
+        refuses("neither empty nor a generated project");
         assertEquals(1, temporary.toFile().listFiles().length);
     }
 
@@ -53,7 +53,7 @@ class ProjectWriterTest {
     void aChangedFileIsNotOverwritten() throws IOException {
         project("one", "two").writeTo(temporary);
         Files.writeString(temporary.resolve("README.md"), "mine");
-        refuses("was changed since");
+        refuses("has been edited");
         assertEquals("mine", Files.readString(temporary.resolve("README.md")));
     }
 
@@ -61,7 +61,7 @@ class ProjectWriterTest {
     void aForeignFileInTheWayIsNotOverwritten() throws IOException {
         new GeneratedProject("p", List.of(), Map.of(), Map.of(), Map.of()).writeTo(temporary);
         Files.writeString(temporary.resolve("README.md"), "mine");
-        refuses("not generated is in the way");
+        refuses("would overwrite your file");
         assertEquals("mine", Files.readString(temporary.resolve("README.md")));
     }
 
@@ -83,7 +83,9 @@ class ProjectWriterTest {
                 assertThrows(
                         GenerationException.class,
                         () -> project("three", "four").writeTo(temporary));
-        assertTrue(failed.getMessage().contains("cannot be written"), failed::getMessage);
+        assertTrue(
+                failed.getMessage().contains("cannot write the generated project"),
+                failed::getMessage);
         Files.delete(temporary.resolve("src/A.java/full"));
         Files.delete(temporary.resolve("src/A.java"));
         project("three", "four").writeTo(temporary);
@@ -95,7 +97,8 @@ class ProjectWriterTest {
         var file = Files.writeString(temporary.resolve("file"), "");
         var failed =
                 assertThrows(GenerationException.class, () -> project("one", "two").writeTo(file));
-        assertTrue(failed.getMessage().contains("folder=" + file), failed::getMessage);
+        assertTrue(
+                failed.getMessage().contains(file + "; choose another folder"), failed::getMessage);
     }
 
     private void refuses(String why) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/// Models whose actions, states and messages lie in several files, and those on few lines.
+/// Tests code generation for multi-file models and for models with one-line methods.
 class SpreadModelTest {
 
     private static GeneratedProject relay;

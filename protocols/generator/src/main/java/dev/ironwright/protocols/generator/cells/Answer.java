@@ -3,7 +3,7 @@ package dev.ironwright.protocols.generator.cells;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What an action does in a cell, in generated values.
+/// The outcome of an action, in a form that allows comparing the model with generated code.
 sealed interface Answer {
 
     record Skipped(String reason) implements Answer {
@@ -14,7 +14,7 @@ sealed interface Answer {
         }
     }
 
-    /// Any one of these.
+    /// The alternative transitions of an enabled action.
     record Moves(List<Move> moves) implements Answer {
 
         @Override
@@ -23,7 +23,7 @@ sealed interface Answer {
         }
     }
 
-    /// Something was thrown.
+    /// An exception thrown by the generated method.
     record Threw(String what) implements Answer {
 
         @Override
@@ -32,7 +32,7 @@ sealed interface Answer {
         }
     }
 
-    /// A next state, as the values of its components, and the packets sent.
+    /// One transition: the component values of the next state, and the packets sent.
     record Move(List<?> state, List<?> sent) {
 
         @Override

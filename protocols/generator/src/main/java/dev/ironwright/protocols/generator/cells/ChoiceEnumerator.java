@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Enumerates the choices that a generated method may make.
+/// Runs a generated method once for each combination of its nondeterministic choices.
 final class ChoiceEnumerator {
 
     /// What was chosen so far and between how many.

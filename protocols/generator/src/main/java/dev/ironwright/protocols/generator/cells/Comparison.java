@@ -16,16 +16,18 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// Compares generated code with a model, cell by cell.
+/// Compares generated code with its model on initial states and recorded action evaluations.
 public final class Comparison {
 
     /// Mismatches that are kept to be shown.
     private static final int SHOWN = 10;
 
-    /// Messages that an inbox may be mixed with, to see that they are not looked at.
+    /// The number of irrelevant messages added to an inbox, to test that an action ignores
+    /// them.
     private static final int NOISE = 4;
 
     private final ValueTranslator mirror;
@@ -45,7 +47,7 @@ public final class Comparison {
         this.instance = instance;
     }
 
-    /// An answer that differs.
+    /// A mismatch between the outcomes of the model and the generated code.
     public record Difference(String where, String expected, String got) {}
 
     public long cells() {
@@ -80,17 +82,17 @@ public final class Comparison {
 
     private <H> void compareStart(int index, Setup.Role<H> role) {
         var host = instance.hosts().get(index);
-        var where = "start of " + host;
+        var where = "initial state of " + host;
         try {
             var outcome = role.start().apply(instance.local(index));
             var expected = answer(host, outcome, List.of());
             note(where, expected, runner.start(host, role.state()));
         } catch (RuntimeException e) {
-            differs(where, "a start", "cannot be compared: " + e);
+            differs(where, "an initial state", "cannot be compared: " + reason(e));
         }
     }
 
-    /// Compares one cell, unless its action is there for the search alone.
+    /// Compares one action evaluation. Ignores actions that exist only for model checking.
     public void compare(Cell cell) {
         var action = cell.action().getClass().getSimpleName();
         if (instance.model().action(action).filter(instance.model()::isOfSearch).isPresent()) {
@@ -106,8 +108,12 @@ public final class Comparison {
                 compareWithNoise(cell, reading, expected);
             }
         } catch (RuntimeException e) {
-            differs(where, "an answer", "cannot be compared: " + e);
+            differs(where, "an outcome", "cannot be compared: " + reason(e));
         }
+    }
+
+    private static String reason(RuntimeException e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 
     private Object read(Object read) {
@@ -131,7 +137,10 @@ public final class Comparison {
         }
         if (packets.size() > inbox.size()) {
             var noisy = mirror.present(new Inbox<>(inbox.host(), packets));
-            note(where(cell) + " among others", expected, runner.run(cell, Optional.of(noisy)));
+            note(
+                    where(cell) + " with irrelevant messages added",
+                    expected,
+                    runner.run(cell, Optional.of(noisy)));
         }
     }
 
@@ -143,7 +152,7 @@ public final class Comparison {
         return "%s at %s in %s%s"
                 .formatted(
                         cell.action(),
-                        cell.host().map(HostId::toString).orElse("nobody"),
+                        cell.host().map(HostId::toString).orElse("no host"),
                         cell.state(),
                         cell.read().map(read -> " reading " + read).orElse(""));
     }

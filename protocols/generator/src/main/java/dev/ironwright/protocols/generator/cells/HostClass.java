@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A generated class of hosts, by reflection.
+/// Instantiates a generated host class and accesses its state and actions by reflection.
 final class HostClass {
 
     private final Class<?> type;
     private final Constructor<?> constructor;
     private final List<Part> state;
 
-    /// A part of the state that can be read.
+    /// Reads one state component from a generated host.
     @FunctionalInterface
     private interface Part {
         @Nullable Object of(Object host) throws ReflectiveOperationException;
@@ -68,7 +68,8 @@ final class HostClass {
                                 .findFirst())
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "the class has no accessor for a part of its state: class=%s accessor=%s()"
+                                ("%s has no accessor for a state component; add the"
+                                                + " public method %s()")
                                         .formatted(type.getName(), name)));
     }
 
@@ -89,9 +90,11 @@ final class HostClass {
         try {
             return constructor.newInstance(arguments.toArray());
         } catch (InvocationTargetException e) {
-            throw new IllegalStateException("a host refuses a state: " + e.getCause(), e);
+            throw new IllegalStateException(
+                    "the host's constructor rejected a reachable state: " + e.getCause(), e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a host cannot be made: class=" + type.getName(), e);
+            throw new IllegalStateException(
+                    "cannot instantiate the host class " + type.getName(), e);
         }
     }
 
@@ -103,7 +106,7 @@ final class HostClass {
                 values.add(part.of(host));
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(
-                        "the state of a host cannot be read: class=" + type.getName(), e);
+                        "cannot read the state of the host class " + type.getName(), e);
             }
         }
         return values;
@@ -117,7 +120,8 @@ final class HostClass {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "a generated method is missing: class=%s method=%s"
+                                ("%s is missing the action method %s; restore it or"
+                                                + " regenerate the class")
                                         .formatted(type.getName(), name)));
     }
 

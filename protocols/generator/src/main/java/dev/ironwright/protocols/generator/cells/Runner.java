@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Runs generated methods on the states and packets of cells.
+/// Invokes generated methods on the host states and inputs that the model checker recorded.
 final class Runner {
 
     private final Target target;
@@ -106,7 +106,7 @@ final class Runner {
     private String hostName(String state) {
         var name = target.hosts().get(state);
         if (name == null) {
-            throw new IllegalStateException("no class was generated for a role: state=" + state);
+            throw new IllegalStateException("no class was generated for the role " + state);
         }
         return name;
     }
@@ -114,7 +114,7 @@ final class Runner {
     private String methodName(String action) {
         var name = target.methods().get(action);
         if (name == null) {
-            throw new IllegalStateException("no method was generated: action=" + action);
+            throw new IllegalStateException("no method was generated for the action " + action);
         }
         return name;
     }
@@ -129,7 +129,7 @@ final class Runner {
         try {
             given.put(outbox, outbox.getConstructors()[0].newInstance(self));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("an outbox cannot be made", e);
+            throw new IllegalStateException("cannot instantiate the generated Outbox class", e);
         }
         var configured = BoundsType.configured(instance.bounds());
         if (target.types().containsKey(configured.getClass().getName())) {
@@ -180,7 +180,7 @@ final class Runner {
             var sent = (List<?>) outbox.getClass().getMethod("drain").invoke(outbox);
             return new Answer.Moves(List.of(new Answer.Move(state, sent)));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("an outbox cannot be read", e);
+            throw new IllegalStateException("cannot read the packets in the generated Outbox", e);
         }
     }
 

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Generated code, compiled.
+/// The compiled project that a conformance test runs against.
 ///
-/// @param loader has its classes
-/// @param runtime the package of its runtime
-/// @param hosts the class of each role, by the binary name of the role's state
-/// @param methods the class and the method of each action, with a dot between
-/// @param types the generated class of each carried class of the model, by binary names
-/// @param codec the class of the codec, when there are messages
+/// @param loader loads the project's classes
+/// @param runtime the package of its support classes
+/// @param hosts the class of each role, by the binary name of the role's state type
+/// @param methods the method name of each action
+/// @param types the generated counterpart of each model type, both as binary names
+/// @param codec the codec class, if the model has messages
 public record Target(
         ClassLoader loader,
         String runtime,
@@ -25,7 +25,7 @@ public record Target(
         try {
             return Class.forName(name, true, loader);
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("a generated class is missing: class=" + name, e);
+            throw new IllegalStateException("cannot find the generated class " + name, e);
         }
     }
 
@@ -34,7 +34,7 @@ public record Target(
         return ofRuntimeIfAny(name)
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "a part of the runtime is missing: class=" + name));
+                                "the generated project is missing the support class " + name));
     }
 
     /// The same for what not every project needs.

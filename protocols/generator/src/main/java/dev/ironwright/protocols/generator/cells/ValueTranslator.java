@@ -29,7 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Translates values of the model into values of the generated code.
+/// Converts model values to instances of the corresponding generated classes.
 final class ValueTranslator {
 
     /// What the language itself has and every generated project brings along.
@@ -63,7 +63,8 @@ final class ValueTranslator {
     Object present(Object value) {
         var mirrored = of(value);
         if (mirrored == null) {
-            throw new IllegalStateException("a value was lost: value=" + value);
+            throw new IllegalStateException(
+                    "conversion to a generated type returned null for " + value);
         }
         return mirrored;
     }
@@ -92,7 +93,7 @@ final class ValueTranslator {
         var name = target.types().get(type.getName());
         if (name == null) {
             throw new IllegalStateException(
-                    "the generated code has no such type: type=" + type.getName());
+                    "the generated code has no counterpart of the type " + type.getName());
         }
         return target.load(name);
     }
@@ -109,9 +110,10 @@ final class ValueTranslator {
         var name = value.getClass().getName();
         if (!name.startsWith("java.")) {
             throw new IllegalStateException(
-                    "a value is made of records, enums and collections: class="
+                    "cannot convert an instance of "
                             + name
-                            + " value="
+                            + " to a generated type; use records, enums and collections"
+                            + " to represent "
                             + value);
         }
         return value;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Sends messages through the generated codec.
+/// Tests that messages round-trip through the generated codec.
 final class Wire {
 
     private final Optional<Method> encode;
@@ -44,7 +44,7 @@ final class Wire {
             var message = accessor.invoke(packet);
             return seen.add(message) ? lostMessage(message) : Optional.empty();
         } catch (ReflectiveOperationException e) {
-            return Optional.of("a packet cannot be read: " + e);
+            return Optional.of("cannot read a sent packet: " + e);
         }
     }
 
@@ -57,7 +57,8 @@ final class Wire {
             var back = decode.get().invoke(null, bytes);
             return message.equals(back) ? Optional.empty() : Optional.of("decoded as " + back);
         } catch (InvocationTargetException e) {
-            return Optional.of("%s of %s".formatted(e.getTargetException(), message));
+            return Optional.of(
+                    "the codec threw %s for %s".formatted(e.getTargetException(), message));
         }
     }
 }

@@ -1,6 +1,5 @@
-/// Runs cells of a model through generated code and tells where the two differ.
-///
-/// Start at [Comparison]. The generated classes are known by reflection only.
+/// Replays the model checker's action evaluations (cells) on generated code, by reflection, and
+/// reports mismatches. See [Comparison].
 @NullMarked
 package dev.ironwright.protocols.generator.cells;
 

@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What generated code is compiled against: the JDK, the runtime, and Guava where the model uses its
-/// collections.
+/// The class path for compiling generated code: the server runtime, Guava and PCollections.
 public final class Classpath {
 
     private Classpath() {}
@@ -47,7 +46,8 @@ public final class Classpath {
             var source = type.getProtectionDomain().getCodeSource();
             return Path.of(source == null ? URI.create("file:/") : source.getLocation().toURI());
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("a library is not where it should be: " + type, e);
+            throw new IllegalStateException(
+                    "cannot locate the jar or folder that contains " + type.getName(), e);
         }
     }
 }

@@ -3,10 +3,9 @@ package dev.ironwright.protocols.generator.compile;
 import java.util.List;
 import java.util.Map;
 
-/// What became of some source files.
+/// The result of an in-memory compilation.
 ///
-/// @param classes the bytes of each class by its binary name; none when there are errors
-/// @param warnings those that the options ask for
+/// @param classes the bytecode by binary class name; empty if there are errors
 public record Compiled(Map<String, byte[]> classes, List<Fault> errors, List<Fault> warnings) {
 
     public Compiled {
@@ -20,10 +19,9 @@ public record Compiled(Map<String, byte[]> classes, List<Fault> errors, List<Fau
         this(classes, errors, List.of());
     }
 
-    /// What the compiler said of a line.
+    /// A compiler error or warning.
     ///
-    /// @param path the file
-    /// @param line from 1, or 0
+    /// @param line the line number starting at 1, or 0 if unknown
     public record Fault(String path, int line, String message) {
 
         @Override

@@ -13,7 +13,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.type.TypeKind;
 
-/// The JDK's methods that wrap round, and what says the same exactly.
+/// Finds overflow-checking replacements for calls to JDK methods that overflow silently.
 record ExactCalls(Trees trees, ExactText.Names names) {
 
     /// The exact method instead of the one that is named here, or a whole call `reduce(…)` on the

@@ -53,7 +53,7 @@ public final class ExactText {
                 sources, options, task -> rewritten(sources, (JavacTask) task, names, false));
     }
 
-    /// What the classes with exact methods are called.
+    /// The names by which rewritten code refers to `Math` and the support classes.
     record Names(String math, UnaryOperator<String> runtime) {
         String exact() {
             return runtime.apply("Exact");

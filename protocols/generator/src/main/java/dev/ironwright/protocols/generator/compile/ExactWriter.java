@@ -36,7 +36,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 
-/// Writes a file anew, with calls such as `Math.addExact(a, b)` for what may overflow.
+/// Rewrites a source file to check for overflow: `a + b` becomes `Math.addExact(a, b)`.
 final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private static final Map<Tree.Kind, String> OPERATIONS =
@@ -224,7 +224,8 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     private static String comma(String operator) {
         var parts = BETWEEN.matcher(operator);
         if (!parts.matches()) {
-            throw new IllegalStateException("no operator between operands: text=" + operator);
+            throw new IllegalStateException(
+                    "expected an arithmetic operator between the operands, but found: " + operator);
         }
         var isSameLine = parts.group(1).isBlank() && !parts.group(1).contains("\n");
         var gap = isSameLine ? parts.group(2) : parts.group(1) + parts.group(2).stripLeading();

@@ -19,7 +19,7 @@ import javax.tools.Diagnostic.Kind;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 
-/// Compiles generated files, given as text by path.
+/// Compiles generated sources in memory and caches recent results.
 public final class InMemory {
 
     /// What is generated is compiled to see that it does, and again before it is compared or run.

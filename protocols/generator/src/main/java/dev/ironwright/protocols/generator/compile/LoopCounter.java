@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 import javax.lang.model.type.TypeKind;
 
-/// The counter of a loop such as `for (int i = 0; i < n; i++)`, which cannot overflow: it is below
-/// another number whenever it grows.
+/// Recognizes loop counters that need no overflow check, as in `for (int i = 0; i < n; i++)`.
 ///
-/// @param name the variable
+/// @param name the counter variable
 /// @param step `i++` or `i--`
 record LoopCounter(String name, UnaryTree step, Overflow types) {
 

@@ -23,8 +23,8 @@ import java.util.Set;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 
-/// Tells where in a source file an overflow is an error: not in constants, which the compiler
-/// calculates, and not where bits are mixed or masked.
+/// Decides which expressions need an overflow check. Compile-time constants and bit
+/// manipulation, such as hashing and masking, are exempt.
 final class Overflow {
 
     private static final Set<Tree.Kind> BITS =

@@ -14,7 +14,7 @@ import com.sun.source.util.Trees;
 
 import javax.lang.model.element.ElementKind;
 
-/// Tells what can be written twice where it was once, since nothing happens when it is evaluated.
+/// Recognizes expressions without side effects, which rewritten code may evaluate twice.
 record Repeatable(Trees trees) {
 
     boolean isSoAt(TreePath path) {

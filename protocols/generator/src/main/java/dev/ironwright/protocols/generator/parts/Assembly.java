@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Puts the code of a project together: hosts first, then whatever of the model they speak of.
+/// Collects a generated project's classes: the hosts and every model declaration they depend
+/// on.
 final class Assembly {
 
     private final ModelSource model;
@@ -59,7 +60,7 @@ final class Assembly {
         gather();
     }
 
-    /// False when something is used that a running host does not have.
+    /// Returns false if the model uses a feature that servers do not support.
     private boolean isRunnable() {
         if (messages.isEmpty()) {
             return false;
@@ -111,12 +112,12 @@ final class Assembly {
         return shared.keySet();
     }
 
-    /// True when somebody speaks of this role's state as a value.
+    /// Returns true if generated code uses the role's state record as a value.
     boolean hasState(Role role) {
         return states.containsKey(role.host());
     }
 
-    /// Takes in what is spoken of until nothing new is.
+    /// Adds referenced declarations until a fixed point is reached.
     private void gather() {
         if (!messages.isEmpty()) {
             if (messages.ofModel().isEmpty()) {
@@ -167,7 +168,7 @@ final class Assembly {
                 && !isAction;
     }
 
-    /// True of a class that nobody names because others may take its place.
+    /// Returns true if the type implements an included extension interface.
     private boolean isImplementation(Declared type) {
         return included.stream()
                 .map(Declared::type)
@@ -177,7 +178,7 @@ final class Assembly {
                                 && each.isAssignableFrom(type.type()));
     }
 
-    /// For each interface that others may implement, what the model has for it.
+    /// Returns the model's implementations of each extension interface.
     Map<String, List<String>> services() {
         var services = new TreeMap<String, List<String>>();
         included.stream()
@@ -193,7 +194,7 @@ final class Assembly {
         return services;
     }
 
-    /// Takes in a type, and with a case the sealed type that it belongs to.
+    /// Includes a type together with its sealed parent and subtypes.
     private void include(Declared type) {
         if (!included.add(type)) {
             return;
@@ -272,7 +273,8 @@ final class Assembly {
         members.addAll(shared.values());
         code.put(
                 model.protocol().name(),
-                "/// What several hosts have in common.\nfinal class %s {\n\n%s\n}"
+                ("/// Constants and helper methods shared by the hosts.\nfinal class"
+                                + " %s {\n\n%s\n}")
                         .formatted(
                                 model.protocol().name(),
                                 Indent.by(4, String.join("\n\n", members))));

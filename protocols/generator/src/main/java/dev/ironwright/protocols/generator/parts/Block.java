@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A line with a whole block in it, such as a method that its author wrote on one line.
+/// A single-line Java block, split into statements so that it can be wrapped.
 ///
-/// @param head up to the opening brace
-/// @param statements what is in the block, one by one
-/// @param tail from the closing brace on
+/// @param head the text up to and including the opening brace
+/// @param tail the text from the closing brace onward
 record Block(String head, List<String> statements, String tail) {
 
-    /// What goes on after a block as the same statement.
+    /// Matches text that continues a statement after a closing brace.
     private static final Pattern GOES_ON =
             Pattern.compile("\\s*(else|catch|finally|while)\\b.*|\\s*[).,;].*", Pattern.DOTALL);
 
-    /// Before the brace of an array there is no block.
+    /// Matches the text before an array initializer.
     private static final Pattern ARRAY = Pattern.compile(".*([\\]=,{(]|^)\\s*", Pattern.DOTALL);
 
     Block {

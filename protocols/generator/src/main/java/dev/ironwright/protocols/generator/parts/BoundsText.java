@@ -5,7 +5,7 @@ import dev.ironwright.protocols.model.Records;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Says bounds as a Java expression.
+/// Formats a bounds record as a Java constructor call.
 final class BoundsText {
 
     private BoundsText() {}

@@ -4,7 +4,7 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 
-/// Writes the configuration of a cluster on one machine, with as many servers as the model has.
+/// Generates a `cluster.conf` that runs all of the model's servers on localhost.
 final class ClusterFile {
 
     private static final int FIRST_PORT = 7400;
@@ -13,7 +13,7 @@ final class ClusterFile {
 
     static String text(Instance instance) {
         var lines = new ArrayList<String>();
-        lines.add("# Where each server listens. All servers and clients read the same file.");
+        lines.add("# Server addresses. All servers and clients use the same file.");
         int port = FIRST_PORT;
         for (var host : instance.hosts()) {
             if (isServer(instance, host.role())) {
@@ -21,7 +21,7 @@ final class ClusterFile {
             }
         }
         lines.add("");
-        lines.add("# What a server must remember is in a folder of its own below this one.");
+        lines.add("# Each server stores its persistent state in a subfolder of this folder.");
         lines.add("data = data");
         return String.join("\n", lines) + "\n";
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Writes the class that encodes and decodes all messages.
+/// Generates the codec class, which serializes a protocol's messages and host states.
 final class CodecFile {
 
     /// The end of the names of the methods for the union of all messages.
@@ -29,7 +29,7 @@ final class CodecFile {
         this.saved = saved;
     }
 
-    /// The end of the names of the methods for what a host remembers.
+    /// Returns the suffix of the methods that serialize a role's state.
     static String saved(Role role) {
         return RunningFile.SAVED + role.host();
     }
@@ -45,16 +45,16 @@ final class CodecFile {
         members.add(union(ROOT, messages.root(), cases()));
         members.add(unionReader(ROOT, messages.root(), cases()));
         saved.forEach(host -> members.addAll(ofSaved(host)));
-        // Writing the methods of one type may ask for those of others.
+        // Generating the methods of one type can add more types to the list.
         for (int i = 0; i < values.methods().size(); i++) {
             var method = List.copyOf(values.methods().entrySet()).get(i);
             members.addAll(named(method.getKey(), method.getValue()));
         }
         return """
-        /// Messages as bytes: a byte that says which message it is, then its components in order.
+        /// Encodes each message as a one-byte type tag followed by its components in order.
         ///
-        /// Every message has one encoding. Decoding trusts nothing: what is cut short, too long,
-        /// out of range or followed by more bytes is refused, and no length makes it allocate.
+        /// Encodings are canonical. Decoding rejects truncated, oversized and out-of-range input
+        /// and trailing bytes, and validates lengths before it allocates memory.
         public final class %s {
 
             private %s() {}
@@ -78,7 +78,7 @@ final class CodecFile {
 
     private String encode() {
         return """
-        /// The bytes of a message.
+        /// Encodes a message.
         public static byte[] encode(%s message) {
             var to = new ByteWriter();
             write%s(to, message);
@@ -90,7 +90,7 @@ final class CodecFile {
 
     private String decode() {
         return """
-        /// The message that these are the bytes of.
+        /// Decodes a message.
         public static %s decode(byte[] bytes) throws MalformedMessageException {
             var from = new ByteReader(bytes);
             try {
@@ -98,7 +98,7 @@ final class CodecFile {
                 from.end();
                 return message;
             } catch (RuntimeException e) {
-                throw new MalformedMessageException("a message that cannot be: " + e, e);
+                throw new MalformedMessageException("invalid message: " + e.getMessage(), e);
             }
         }\
         """
@@ -157,7 +157,7 @@ final class CodecFile {
             int tag = from.tag();
             return switch (tag) {
         %s
-                default -> throw from.malformed("no such %s: tag=" + tag);
+                default -> throw from.malformed("unknown %s tag " + tag);
             };
         }\
         """
@@ -175,7 +175,7 @@ final class CodecFile {
                                 ")"));
     }
 
-    /// How what a host remembers is written and read.
+    /// Generates the methods that write and read a host's persistent state.
     private List<String> ofSaved(RunningFile host) {
         var role = host.role();
         var type = RunningFile.name(role) + "." + RunningFile.SAVED;
@@ -236,7 +236,8 @@ final class CodecFile {
                         .formatted(name, values.text(type), writes);
         var check =
                 parts.isEmpty()
-                        ? "    if (from.tag() != 0) {\n        throw from.malformed(\"no such "
+                        ? "    if (from.tag() != 0) {\n"
+                                + "        throw from.malformed(\"invalid encoding of "
                                 + name
                                 + "\");\n    }\n"
                         : "";

@@ -55,7 +55,7 @@ record CodecTestFile(Layout layout, Messages messages) {
 
     private static final String BODY =
             """
-            /// Messages survive the wire, and nothing else gets through.
+            /// Tests that messages round-trip through the codec and that malformed input is rejected.
             class @Test@ {
 
                 private static final List<@Root@> MESSAGES =

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/// Says in Java how single values are written and read, and which methods the codec needs for it.
+/// Generates the codec's read and write expressions, and tracks the types that need methods.
 final class CodecValues {
 
     private final Layout layout;

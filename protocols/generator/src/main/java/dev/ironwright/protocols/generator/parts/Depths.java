@@ -3,7 +3,8 @@ package dev.ironwright.protocols.generator.parts;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How deep in brackets each character of a line lies; inside strings it is deep indeed.
+/// The bracket nesting depth of each character in a line of Java, used to find line breaks.
+/// String literals count as deeply nested, so they are never split.
 final class Depths {
 
     private static final int IN_STRING = 1000;

@@ -3,7 +3,7 @@ package dev.ironwright.protocols.generator.parts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Puts the header of a record on one line when it fits there once annotations are gone.
+/// Joins a record header onto one line if it fits after its annotations were removed.
 final class Headers {
 
     private static final int WIDTH = 100;

@@ -4,7 +4,6 @@ import com.github.javaparser.ast.body.Parameter;
 
 import dev.ironwright.protocols.generator.source.Edits;
 import dev.ironwright.protocols.generator.source.Indent;
-import dev.ironwright.protocols.generator.steps.ActionText;
 import dev.ironwright.protocols.generator.steps.Copies;
 import dev.ironwright.protocols.generator.steps.HostCode;
 import dev.ironwright.protocols.generator.steps.HostMembers;
@@ -16,11 +15,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the class of a role: its fields, one method for each action, and what these need.
+/// Generates a host class, with a field per state component and a method per action.
 final class HostFile {
 
     private static final int FORMAT_WIDTH = 60;
@@ -42,7 +40,7 @@ final class HostFile {
                         : List.of(new Field(role.state().name(), role.whole(), List.of()));
     }
 
-    /// A field of the state.
+    /// A field of the generated host class, with its doc comment.
     private record Field(String type, String name, List<String> doc) {}
 
     private Field field(Parameter component) {
@@ -51,10 +49,10 @@ final class HostFile {
         return new Field(type, name, role.state().doc().parameter(name).sentence().comment());
     }
 
-    /// The class.
+    /// Returns the source of the class.
     ///
-    /// @param state the record of the whole state, when somebody needs it; else empty
-    /// @param kept what the state record has that goes to the host, as far as somebody needs it
+    /// @param state the declaration of the state record, or "" if it is not needed
+    /// @param kept the members copied from the state record
     String text(String state, List<String> kept) {
         var members = new ArrayList<String>();
         members.addAll(code.constants());
@@ -75,7 +73,7 @@ final class HostFile {
         var performing = new StateConversion(code, types, layout.model().bounds());
         members.addAll(performing.ofOutcomes());
         if (role.hasFields()) {
-            members.addAll(performing.ofState(List.copyOf(members)));
+            members.addAll(performing.ofState());
         }
         if (!state.isEmpty()) {
             members.add(state);
@@ -93,7 +91,7 @@ final class HostFile {
         return String.join("\n", doc.comment()) + "\npublic final class " + role.host() + " {\n";
     }
 
-    /// What every host is made with before its state.
+    /// Returns the constructor parameters that precede the state.
     private List<Field> infrastructure() {
         var all = new ArrayList<Field>();
         all.add(new Field("Local", role.at(), List.of()));
@@ -126,15 +124,7 @@ final class HostFile {
 
     /// True when some method but the constructor gives the field a value.
     private boolean isAssigned(Field field) {
-        var assignment = Pattern.compile("(?m)^\\s*(this\\.)?" + field.name() + " = ");
-        return !role.hasFields()
-                || Stream.concat(
-                                code.actions().stream().map(ActionText::text),
-                                code.helpers().stream())
-                        .anyMatch(text ->
-                                text.contains("become(")
-                                        || text.contains("perform(")
-                                        || assignment.matcher(text).find());
+        return !role.hasFields() || code.replacesState() || code.assigned().contains(field.name());
     }
 
     private String constructor() {
@@ -146,7 +136,8 @@ final class HostFile {
                         .map(Field::name)
                         .map(name -> "this.%s = %s;".formatted(name, copies.of(name, name)))
                         .toList();
-        return "/// A host in this state, as after a restart; [#%s] makes one that starts.\npublic %s(%s) %s"
+        return ("/// Restores a host to the given state. [#%s] creates one in its initial"
+                        + " state.\npublic %s(%s) %s")
                 .formatted(
                         code.start().name(),
                         role.host(),
@@ -203,7 +194,7 @@ final class HostFile {
                 .formatted(format(), values);
     }
 
-    /// What a host says of itself, in as many pieces as fit a line each.
+    /// Returns the format string of `toString`, split to fit the line width.
     private String format() {
         var lines = new ArrayList<String>();
         var line = "%s[";
@@ -220,7 +211,7 @@ final class HostFile {
                 : "(" + String.join("\n                    + ", lines) + ")\n            ";
     }
 
-    /// What goes from the state record to the host, each with the names that it declares.
+    /// Returns the members that are copied from the state record to the host class.
     static List<String> kept(Role role, TypeNames types) {
         return HostMembers.of(role).stream()
                 .map(member -> HostCode.copied(role.state().text(), member, types.inside(role)))

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the imports that a generated file needs, from the words that it uses.
+/// Computes the imports of a generated file from the identifiers that it uses.
 final class Imports {
 
     private final Layout layout;

@@ -15,13 +15,11 @@ import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
-/// Where the types of a model are in its generated project.
-///
-/// What is nested in the protocol class becomes a file of its own; the cases of a sealed interface
-/// stay together inside it.
+/// Maps model types to names and files in the generated project. Types nested in the protocol
+/// class become top-level types, except that subtypes of a sealed interface are nested in it.
 ///
 /// @param base the package of the generated project
-/// @param inside for each type that is a case of a sealed one, that one
+/// @param inside the sealed parent of each such subtype, by simple name
 record Layout(ModelSource model, List<Role> roles, String base, Map<String, String> inside) {
 
     static Layout of(ModelSource model, List<Role> roles, Messages messages) {

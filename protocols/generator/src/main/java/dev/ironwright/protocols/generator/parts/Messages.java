@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The messages of a model, all under one sealed interface.
+/// A model's message types and their common sealed interface.
 ///
-/// @param root the simple name of that interface
-/// @param ofModel the interface when the model has it; else it is written anew
-/// @param direct the types that are messages by themselves, not as cases of one
-/// @param records every message, in the order of the source
+/// @param root the simple name of the interface
+/// @param ofModel the model's declaration of the interface, or empty if it must be generated
+/// @param direct the direct subtypes of `Message`
+/// @param records all concrete message types, in source order
 record Messages(
         String root, Optional<Declared> ofModel, List<Declared> direct, List<Class<?>> records) {
 

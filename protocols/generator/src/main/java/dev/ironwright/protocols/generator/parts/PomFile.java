@@ -3,10 +3,10 @@ package dev.ironwright.protocols.generator.parts;
 import java.util.Collection;
 import java.util.Optional;
 
-/// Writes the build file of a generated project.
+/// Generates a project's `pom.xml`.
 ///
-/// @param code everything that is compiled
-/// @param server the class that starts a host, when the project runs
+/// @param code the project's sources, which determine its dependencies
+/// @param server the main class, if the project has a server
 record PomFile(String artifact, Collection<String> code, Optional<String> server) {
 
     String text() {
@@ -43,7 +43,7 @@ record PomFile(String artifact, Collection<String> code, Optional<String> server
 
     private static final String RUNTIME =
             """
-                <!-- What dev.ironwright.runtime uses. -->
+                <!-- Dependencies of dev.ironwright.runtime. -->
                 <dependency>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-handler</artifactId>

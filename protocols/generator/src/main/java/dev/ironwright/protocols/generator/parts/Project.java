@@ -3,14 +3,13 @@ package dev.ironwright.protocols.generator.parts;
 import java.util.List;
 import java.util.Map;
 
-/// The files of a generated project, as text.
+/// The files of a generated project, before its README is rendered.
 ///
 /// @param base the package
-/// @param files by path, in the order in which a reader would open them
+/// @param files the contents by path, in suggested reading order
 /// @param methods the method of each action
-/// @param hosts the generated class of each role, by the binary name of the role's state
-/// @param types the generated class of each carried class of the model, by binary names
-/// @param readme what the README is made of
+/// @param hosts the generated class of each role, by the binary name of the role's state type
+/// @param types the generated counterpart of each model type, both as binary names
 public record Project(
         String base,
         Map<String, String> files,
@@ -19,9 +18,9 @@ public record Project(
         Map<String, String> types,
         Readme readme) {
 
-    /// Where the method of an action is.
+    /// The source location of the method generated for an action.
     ///
-    /// @param type the class, by its full name
+    /// @param type the fully qualified class name
     public record Method(String type, String name, String path, int firstLine, int lastLine) {}
 
     /// The paths of all Java files but tests.

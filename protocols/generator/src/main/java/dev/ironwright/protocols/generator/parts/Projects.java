@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Makes the files of a project out of its code.
+/// Assembles a generated project: sources, support classes, tests, configuration and POM.
 public final class Projects {
 
     private final ModelSource model;
@@ -94,7 +94,7 @@ public final class Projects {
                 : Optional.of(layout.base() + "." + ServerFile.name(layout));
     }
 
-    /// Lets the arithmetic of the model's code fail where the model's does.
+    /// Makes generated arithmetic throw on overflow, as it does during model checking.
     private void makeExact(Map<String, String> code, Imports imports) {
         var whole = new LinkedHashMap<String, String>();
         code.forEach((name, text) ->
@@ -106,7 +106,7 @@ public final class Projects {
         var exact = ExactText.of(sources, assembly.types()::runtime);
         code.replaceAll((name, text) -> {
             var path = layout.path(layout.base() + "." + name);
-            // What stands before the code, such as imports, is written anew.
+            // Drop the header, because the imports are computed again.
             int head = whole.getOrDefault(path, "").length() - text.length() - 1;
             return assembly.code().containsKey(name)
                     ? exact.getOrDefault(path, "").substring(head).stripTrailing()
@@ -169,7 +169,7 @@ public final class Projects {
         while (lines.get(first - 1).strip().startsWith("///")) {
             first--;
         }
-        // An action that keeps its form is told in two parts.
+        // A verbatim action consists of a method and a record.
         int ends = action.rule().isEmpty() ? 1 : 2;
         int last = head;
         while (!lines.get(last).equals("    }") || --ends > 0) {

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Writes the class that runs the hosts of a role: which action a packet goes to, whose turn it is,
-/// and what is remembered.
+/// Generates the adapter between a host class and the server runtime. The adapter dispatches
+/// packets, tries the other actions and serializes the state.
 record RunningFile(
         Layout layout, Messages messages, HostCode code, Instance instance, TypeNames types) {
 
@@ -30,7 +30,7 @@ record RunningFile(
         return "Running" + role.host();
     }
 
-    /// What the host remembers, inside of the class.
+    /// The name of the nested record that holds the persistent state.
     static final String SAVED = "Saved";
 
     String text() {
@@ -45,7 +45,7 @@ record RunningFile(
         members.add(coding());
         ReplicaViewText.of(this).ifPresent(members::add);
         return """
-        /// Runs a [%s] as the model says: each packet goes to the actions that receive it.
+        /// Adapts [%s] to the server runtime.
         final class %s extends %s<%s, %s.%s> {
 
         %s
@@ -118,7 +118,7 @@ record RunningFile(
         if (!readTypes().isEmpty()) {
             components.add("%s.Kept<%s> %s".formatted(keptType(), root(), received(role())));
         }
-        return "/// What the host remembers.\nrecord %s(%s) {}"
+        return "/// The host's persistent state.\nrecord %s(%s) {}"
                 .formatted(SAVED, String.join(", ", components));
     }
 
@@ -134,7 +134,7 @@ record RunningFile(
                         .map(this::given)
                         .collect(Collectors.joining(", "));
         return """
-        /// A host that starts.
+        /// Creates a host in its initial state.
         %s(Local at, Bounds bounds) {
             super(at.self());
             this.at = at;
@@ -174,7 +174,7 @@ record RunningFile(
         }
         role().fields().forEach(field -> arguments.add("saved." + field + "()"));
         return """
-        /// A host that goes on with what it remembered.
+        /// Restores a host from a snapshot.
         %s(Local at, Bounds bounds, %s from) throws %s {
             super(at.self(), from);
             this.at = at;

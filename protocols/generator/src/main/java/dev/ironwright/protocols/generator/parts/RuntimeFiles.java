@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The small classes that generated hosts run on, as readable source.
+/// Supplies the sources of the support classes, such as `Packet`, that generated hosts use.
 final class RuntimeFiles {
 
     private static final List<String> NAMES =
@@ -81,7 +81,8 @@ final class RuntimeFiles {
         var path = "/dev/ironwright/protocols/" + name + ".java";
         try (var stream = RuntimeFiles.class.getResourceAsStream(path)) {
             if (stream == null) {
-                throw new IllegalStateException("a part of the generator is missing: " + path);
+                throw new IllegalStateException(
+                        "a generator resource is missing; reinstall Ironwright to restore " + path);
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -93,7 +94,7 @@ final class RuntimeFiles {
         return sources.keySet();
     }
 
-    /// The files that these words speak of, and those that these speak of in turn.
+    /// Returns the support classes that the identifiers refer to, directly or transitively.
     Map<String, String> needed(Set<String> words) {
         var needed = new LinkedHashMap<String, String>();
         var wanted = new TreeSet<>(words);

@@ -19,7 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Collections of samples, of the kind that a message asks for.
+/// Builds sample lists, sets and maps for the generated codec test.
 final class SampleCollections {
 
     private final Layout layout;

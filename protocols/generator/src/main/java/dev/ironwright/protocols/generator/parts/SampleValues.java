@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Values of messages to test a codec with, as Java expressions.
-///
-/// Each is built from the model's classes as well: what their constructors refuse is no sample.
+/// Builds sample messages, as Java expressions, for the generated codec test. Each is also
+/// instantiated, so that values rejected by the model's constructors are omitted.
 final class SampleValues {
 
     private static final int DEPTH = 5;
@@ -26,7 +25,7 @@ final class SampleValues {
         this.layout = layout;
     }
 
-    /// A value and the expression for it.
+    /// A sample value and the Java expression that creates it.
     record Sample(Object value, String text) {}
 
     /// Up to two expressions for values of a message.
@@ -73,7 +72,7 @@ final class SampleValues {
         } catch (InvocationTargetException _) {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("record cannot be built: record=" + type, e);
+            throw new IllegalStateException("cannot instantiate the record " + type.getName(), e);
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Writes the class that the runtime starts hosts with.
+/// Generates the server's main class, through which the runtime creates and restores hosts.
 record ServerFile(
         Layout layout, Messages messages, String title, Instance instance, TypeNames types) {
 
@@ -68,7 +68,7 @@ record ServerFile(
         members.add(bounds());
         members.add(session());
         return """
-        /// Starts the hosts of this protocol for the runtime.
+        /// The server's entry point. Creates and restores the protocol's hosts.
         public final class %s implements %s {
 
         %s
@@ -205,7 +205,7 @@ record ServerFile(
             var bounds = bounds(hosts, parameters);
             return switch (self.role()) {
         @starts@
-                default -> throw new IllegalArgumentException("no such role: host=" + self);
+                default -> throw new IllegalArgumentException("unknown role of host " + self);
             };
         }
 
@@ -230,10 +230,10 @@ record ServerFile(
             try {
                 return switch (self.role()) {
         @restores@
-                    default -> throw new IllegalArgumentException("no such role: host=" + self);
+                    default -> throw new IllegalArgumentException("unknown role of host " + self);
                 };
             } catch (@MalformedMessageException@ e) {
-                throw new IOException("no state of this host: host=" + self + " " + e.getMessage(), e);
+                throw new IOException("cannot restore the state of " + self + ": " + e.getMessage(), e);
             }
         }
 

@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 
-/// Copies methods and constants of the protocol class, which all hosts can then use.
+/// Copies the protocol class's helper methods and constants into generated code as static
+/// members.
 final class SharedText {
 
     private static final Set<Modifier.Keyword> LEFT_OUT =

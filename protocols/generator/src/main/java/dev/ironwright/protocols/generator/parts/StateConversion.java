@@ -7,10 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Writes the methods of a host that convert between its fields and a value of its whole state.
+/// Generates the host methods that convert between mutable fields and the immutable state
+/// record.
 ///
-/// @param types the names of types inside the host
-/// @param bounds the type of the bounds
+/// @param types the type names inside the host class
+/// @param bounds the name of the bounds type
 record StateConversion(HostCode code, TypeNames types, String bounds) {
 
     /// The methods that run an outcome.
@@ -28,7 +29,7 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
     private String perform() {
         var role = code.role();
         return """
-        /// Does what the outcome says.
+        /// Applies an action's outcome to this host.
         private @Step@ perform(Outcome<@State@> outcome, @Choice@ choice) {
             return switch (outcome) {
                 case Outcome.Skip<@State@>(var reason) -> @Step@.skipped(reason);
@@ -83,14 +84,14 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
     private String starting(String given, String passed, String again) {
         var role = code.role();
         return """
-        /// A host that starts as the outcome says.
+        /// Creates a host from the outcome that defines its initial state.
         private static @Host@ startOf(
                 @given@, Outcome<@State@> outcome, @Choice@ choice) {
             return switch (outcome) {
                 case Outcome.Skip<@State@>(var reason) ->
                         throw new IllegalStateException(reason);
                 case Outcome.Stay<@State@>() ->
-                        throw new IllegalStateException("there is no state to stay in");
+                        throw new IllegalStateException("stay() is not an initial state; use to(state)");
                 case Outcome.OneOf<@State@>(var moves) ->
                         startOf(@again@, moves.get(choice.among(moves.size())), choice);
                 case Outcome.Move<@State@>(var next, var sent) -> {
@@ -109,13 +110,13 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
                 .replace("@out@", role.out());
     }
 
-    /// The methods that these texts call to take the whole state or to set it.
-    List<String> ofState(List<String> callers) {
+    /// Returns `snapshot` and `become`, each only if the host calls it.
+    List<String> ofState() {
         var methods = new ArrayList<String>();
-        if (callers.stream().anyMatch(text -> text.contains("snapshot()"))) {
+        if (code.takesSnapshot()) {
             methods.add(snapshot());
         }
-        if (callers.stream().anyMatch(text -> text.contains("become("))) {
+        if (code.replacesState()) {
             methods.add(become());
         }
         return methods;

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The words of Java code.
+/// Extracts the identifiers and keywords from Java source text.
 final class Tokens {
 
     private static final Pattern TOKEN =

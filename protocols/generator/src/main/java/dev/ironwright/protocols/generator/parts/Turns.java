@@ -20,18 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Says how actions are called with every value of their parameters.
+/// Generates the loops with which a server tries an action for every value of its parameters.
 ///
-/// @param types the names of types outside of hosts
+/// @param types the type names outside host classes
 record Turns(Layout layout, Instance instance, TypeNames types) {
 
     /// What the bounds are called where actions are called.
     static final String BOUNDS = "bounds";
 
-    /// A parameter of an action's method.
+    /// An argument of a generated action call.
     ///
-    /// @param value what is passed: the parameter's own name, or what the clock shows
-    /// @param range the values that it takes one after the other, unless there is just that one
+    /// @param value the loop variable, or an expression that reads the clock
+    /// @param range the expression to iterate over; empty for the clock
     private record Passed(String value, Optional<String> range) {}
 
     /// Statements that give the action a turn with each value of its parameters.
@@ -67,7 +67,7 @@ record Turns(Layout layout, Instance instance, TypeNames types) {
         return condition;
     }
 
-    /// A call of the action, and of the method that hears what became of it.
+    /// Wraps an action call in a call to the method that handles its result.
     private String told(String method, ActionText text, ActionType action, Optional<String> read) {
         var passed = passed(action);
         var arguments = new ArrayList<>(List.of("\"" + action.name() + "\""));
@@ -122,7 +122,8 @@ record Turns(Layout layout, Instance instance, TypeNames types) {
                 .or(() -> byType(parameter))
                 .orElseThrow(() ->
                         new Ungeneratable(
-                                "the values of a parameter are not known to a running host: action=%s parameter=%s"
+                                ("a server cannot enumerate the values of %s.%s; define them with a"
+                                                + " method of the parameters record")
                                         .formatted(action.name(), parameter.name())));
     }
 

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Copies types of the model that mean the same in the generated code.
+/// Copies model type declarations into generated code, adjusting their modifiers and nesting.
 record TypeText(Layout layout, Messages messages, TypeNames types) {
 
     private static final Set<Modifier.Keyword> LEFT_OUT =
@@ -54,7 +54,7 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                                 .map(layout::qualified)
                                 .map(name -> name.substring(layout.base().length() + 1))
                                 .collect(Collectors.joining(", ", " permits ", ""));
-        return "/// What the hosts tell each other.\npublic sealed interface "
+        return "/// The messages of the protocol.\npublic sealed interface "
                 + withCases(messages.root() + " extends Message" + permits + " {}", cases);
     }
 
@@ -75,7 +75,7 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                         role.state().text(),
                         role.state().node(),
                         node -> isOneOf(node, left) ? Optional.of("") : stateName(role, node));
-        return "/// The whole state of this host, as a value.\n"
+        return "/// An immutable copy of this host's state.\n"
                 + Indent.cut(text, role.state().text().indent(role.state().node()));
     }
 
@@ -159,7 +159,7 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 && isConstructor(type, modifier.getParentNode().orElseThrow());
     }
 
-    /// True for private members that others speak of, which could when all were one class.
+    /// Returns true for a private member used by another type, which is now in a separate file.
     private boolean isPrivateInVain(Declared type, Modifier modifier) {
         return modifier.getKeyword() == Modifier.Keyword.PRIVATE
                 && modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member
@@ -176,9 +176,9 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         };
     }
 
-    /// Cases that lie elsewhere must be named, those inside cannot be.
+    /// Writes a `permits` clause only if some subtype is declared outside the type.
     private String withPermits(String text, Declared type, List<Declared> cases) {
-        // An enum with constants that have bodies is sealed as well, but says so nowhere.
+        // An enum whose constants have bodies is implicitly sealed.
         if (!type.type().isSealed() || type.type().isEnum()) {
             return text;
         }

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What named types of a model are made of.
+/// Lists the subtypes of sealed types and the components of records, for codec generation.
 final class Unions {
 
     private static final int TAGS = 256;
 
     private Unions() {}
 
-    /// A component of a record on the wire.
+    /// A record component and its binary encoding.
     record Part(String name, Wire wire) {}
 
     /// The records and enums that a sealed type stands for, at whatever depth.
@@ -36,13 +36,15 @@ final class Unions {
                 cases.addAll(cases(each));
             } else {
                 throw new Ungeneratable(
-                        "the cases of a sealed type in a message are records and enums: type=%s case=%s"
+                        ("cannot serialize the sealed type %s; make its subtype %s a"
+                                        + " record or an enum")
                                 .formatted(sealed.getSimpleName(), each.getSimpleName()));
             }
         }
         if (cases.size() > TAGS) {
             throw new Ungeneratable(
-                    "a sealed type in a message has too many cases: type=%s cases=%d max=%d"
+                    ("cannot serialize the sealed type %s, which has %d subtypes;"
+                                    + " reduce them to at most %d")
                             .formatted(sealed.getSimpleName(), cases.size(), TAGS));
         }
         return cases;

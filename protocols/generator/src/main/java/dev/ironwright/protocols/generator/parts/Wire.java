@@ -5,33 +5,31 @@ import com.google.common.reflect.TypeToken;
 import java.util.List;
 import java.util.Set;
 
-/// How values of a type are written as bytes.
+/// Describes the binary encoding of a type in the generated codec.
 sealed interface Wire {
 
-    /// A value that the reader and the writer have a method for.
+    /// The encoding of a primitive, string or host ID.
     ///
-    /// @param method the method that reads or writes it
-    /// @param least the fewest bytes that it takes
+    /// @param method the `ByteReader` and `ByteWriter` method for the type
+    /// @param least the minimum encoded size in bytes
     record Plain(String method, int least) implements Wire {}
 
     record Constant(Class<?> type) implements Wire {}
 
     record Maybe(Wire element) implements Wire {}
 
-    /// A value that may be null.
+    /// The encoding of a nullable value, which is the same as that of an `Optional`.
     record Nullable(Wire element) implements Wire {}
 
-    /// A list or a set.
-    ///
-    /// @param type the collection's class
+    /// The encoding of a list or set.
     record Many(Class<?> type, Wire element) implements Wire {}
 
     record Table(Class<?> type, Wire key, Wire value) implements Wire {}
 
-    /// A record or a sealed type of the model.
+    /// The encoding of a model record or sealed type, which has its own codec methods.
     record Named(TypeToken<?> type) implements Wire {}
 
-    /// A value that writes itself as a text, see [Wires#isSaved].
+    /// The encoding of a value that serializes itself to a string. See [Wires#isSaved].
     record Saved(Class<?> type) implements Wire {}
 
     /// The fewest bytes that a value takes.

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds out how values of a type are written.
+/// Selects the binary encoding for a Java type.
 final class Wires {
 
     /// Kinds of values that the reader and the writer have a method for.
@@ -38,9 +38,9 @@ final class Wires {
 
     private Wires() {}
 
-    /// The way of a type.
+    /// Returns the encoding of a type.
     ///
-    /// @param where what has this type, for the report
+    /// @param where the component that has the type, for error messages
     static Wire of(TypeToken<?> type, String where) {
         var raw = type.getRawType();
         var plain = PLAIN.get(raw);
@@ -66,10 +66,9 @@ final class Wires {
             return new Wire.Saved(raw);
         }
         throw new Ungeneratable(
-                "a message is made of numbers, texts, enums, host ids, records, sealed interfaces"
-                        + " and"
-                        + " collections of them: component=%s type=%s; give it another type"
-                                .formatted(where, type));
+                "cannot serialize %s of type %s;".formatted(where, type)
+                        + " use numbers, strings, enums, host IDs, records, sealed interfaces"
+                        + " or collections of them");
     }
 
     /// True of an interface whose values have `String save()`, and which has a static method

@@ -7,13 +7,13 @@ import dev.ironwright.protocols.generator.steps.TypeNames;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/// Writes the class that says requests and answers in the messages of the protocol.
+/// Generates the adapter that encodes client requests as protocol messages and decodes replies.
 record WordingText(Layout layout, Messages messages, TypeNames types, Clients clients) {
 
     String text(String session) {
         var values = new CodecValues(layout, messages, CodecFile.name(layout), "");
         return """
-        /// Requests and answers in the messages of the protocol.
+        /// Encodes client requests as protocol messages, and decodes the replies.
         private static final class Wording implements @Session@.Wording {
 
             @Override
@@ -72,8 +72,8 @@ record WordingText(Layout layout, Messages messages, TypeNames types, Clients cl
                 .findFirst()
                 .orElseThrow(() ->
                         new Ungeneratable(
-                                "what clients send and hear has a whole number and a text, and"
-                                        + " nothing else: message="
+                                "client requests and replies must have exactly two"
+                                        + " components, an int or long and a String; change "
                                         + message.getSimpleName()));
     }
 }

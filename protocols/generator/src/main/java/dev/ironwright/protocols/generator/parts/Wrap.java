@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Breaks lines of Java code that are too long, about where a person would.
+/// Wraps generated Java lines that exceed 100 columns.
 final class Wrap {
 
     private static final int WIDTH = 100;

@@ -1,4 +1,4 @@
-/// Writes the files of a generated project: hosts, messages, codec, runtime, and what is around them.
+/// Generates a project's files: hosts, messages, codec, server, tests, README and POM.
 @NullMarked
 package dev.ironwright.protocols.generator.parts;
 

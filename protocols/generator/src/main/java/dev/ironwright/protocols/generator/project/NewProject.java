@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// A Maven project with a small protocol that holds, a seeded bug, and a test of both.
+/// A starter Maven project with a small correct protocol, a seeded bug, and a test for each.
 public final class NewProject {
 
     private static final String MAIN = "src/main/java/protocol/";
@@ -20,8 +20,10 @@ public final class NewProject {
     private final String type;
     private final Map<String, String> texts;
 
-    /// @param version of the libraries that its tests use
-    /// @throws IOException when a file of the template cannot be read
+    /// Creates the project in memory.
+    ///
+    /// @param version the Ironwright version that the project depends on
+    /// @throws IOException if a template file cannot be read
     public NewProject(ProjectName name, Template template, String version) throws IOException {
         this.template = template;
         var protocol = read(template.label() + "/" + template.type() + ".java");
@@ -59,7 +61,7 @@ public final class NewProject {
         }
     }
 
-    /// The name for the class, unless the code uses it for something else, as `Message`.
+    /// Prefixes the class name if it clashes with a name in the template, such as `Message`.
     private String free(String name, String code) {
         return !name.equals(template.type()) && word(name).matcher(code).find()
                 ? "My" + name
@@ -84,7 +86,8 @@ public final class NewProject {
     private static String read(String file) throws IOException {
         try (var stream = NewProject.class.getResourceAsStream(file)) {
             if (stream == null) {
-                throw new FileNotFoundException("missing in this installation: file=" + file);
+                throw new FileNotFoundException(
+                        "a project template is missing; reinstall Ironwright to restore " + file);
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -7,18 +7,18 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The words of a project's name, of which its class and its Maven artifact are called: `café lock` is
-/// `CafeLock` and `cafe-lock`.
+/// A project name split into words, from which the class name and Maven artifact ID are
+/// derived: `café lock` becomes `CafeLock` and `cafe-lock`.
 ///
-/// @param words in ASCII letters and digits; the first begins with a letter
+/// @param words ASCII letters and digits; the first word begins with a letter
 public record ProjectName(List<String> words) {
 
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
     private static final Pattern FOREIGN = Pattern.compile("[\\p{L}\\p{N}&&[^a-zA-Z0-9]]");
 
-    /// Reads a name as somebody would call a folder.
+    /// Parses a folder name, dropping accents and punctuation.
     ///
-    /// @throws IllegalArgumentException when no class can be called so
+    /// @throws IllegalArgumentException if no Java class name can be derived from it
     public static ProjectName of(String name) {
         var plain = MARKS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
         var words =
@@ -29,10 +29,9 @@ public record ProjectName(List<String> words) {
                 || FOREIGN.matcher(plain).find()
                 || !Character.isLetter(words.getFirst().charAt(0))) {
             throw new IllegalArgumentException(
-                    "no Java class can be named after it: name="
+                    "cannot derive a Java class name from '"
                             + name
-                            + "; take letters from a to z and digits, a letter first, such as"
-                            + " my-protocol");
+                            + "'; start with a letter and use a-z and digits, as in my-protocol");
         }
         return new ProjectName(words);
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// The protocols that a new project can begin with.
+/// The starter protocols that `ironwright new` can create.
 public enum Template {
     /// Hosts that send each other messages.
     MESSAGES("Ticket", "keeps-it"),

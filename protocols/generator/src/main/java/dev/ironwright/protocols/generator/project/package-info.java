@@ -1,4 +1,4 @@
-/// Writes the beginning of a Maven project with a protocol and its tests; see [NewProject].
+/// Creates starter Maven projects with a protocol and its tests. See [NewProject].
 @NullMarked
 package dev.ironwright.protocols.generator.project;
 

@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A doc comment, taken apart.
+/// A parsed doc comment.
 ///
 /// @param prose the lines before the first `@` tag
-/// @param parameters what is said of each parameter or component
+/// @param parameters the lines of each `@param` tag, by parameter name
 public record Doc(List<String> prose, Map<String, List<String>> parameters) {
 
     public static final Doc NONE = new Doc(List.of(), Map.of());
@@ -34,7 +34,7 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
         return prose.isEmpty();
     }
 
-    /// All of it as a comment.
+    /// Returns the description and tags as `///` lines.
     public List<String> whole() {
         var lines = new ArrayList<>(comment());
         var gap = parameters.isEmpty() || lines.isEmpty() ? List.<String>of() : List.of("///");
@@ -69,7 +69,7 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
         return new Doc(lines, Map.of());
     }
 
-    /// What is said of a parameter, as a doc comment of its own.
+    /// Returns a parameter's description as a separate doc comment.
     public Doc parameter(String name) {
         return new Doc(parameters.getOrDefault(name, List.of()), Map.of());
     }

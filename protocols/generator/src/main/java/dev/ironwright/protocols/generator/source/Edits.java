@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A text in which some nodes are written otherwise, and all else stays as its author wrote it.
+/// Replaces selected syntax nodes in source text, preserving all other text and formatting.
 public final class Edits {
 
     private final Text text;
@@ -20,17 +20,17 @@ public final class Edits {
         this.rule = rule;
     }
 
-    /// What stands in the place of a node.
+    /// Supplies the replacement text for syntax nodes.
     @FunctionalInterface
     public interface Rule {
 
-        /// The other text, or nothing when the node's own parts are to be looked at.
+        /// Returns the replacement, or empty to continue with the node's children.
         Optional<String> replace(Node node);
     }
 
     private record Span(int begin, int end) {}
 
-    /// The node's text under this rule.
+    /// Returns the node's source text with the rule applied.
     public static String apply(Text text, Node node, Rule rule) {
         var edits = new Edits(text, rule);
         edits.look(node);
@@ -60,7 +60,7 @@ public final class Edits {
         return result.append(text.content(), position, end).toString();
     }
 
-    /// What is left out takes along the blanks behind it, or the dot when it was a qualifier.
+    /// Skips the whitespace after a deleted node, and the dot after a deleted qualifier.
     private int afterGap(int offset, int end) {
         int next = offset;
         while (next < end && Character.isWhitespace(text.content().charAt(next))) {

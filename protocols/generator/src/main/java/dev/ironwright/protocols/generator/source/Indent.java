@@ -2,7 +2,7 @@ package dev.ironwright.protocols.generator.source;
 
 import java.util.List;
 
-/// Moves blocks of text to the right and to the left.
+/// Indents and unindents blocks of source text.
 public final class Indent {
 
     private Indent() {}

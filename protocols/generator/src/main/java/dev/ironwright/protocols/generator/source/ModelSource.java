@@ -32,12 +32,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A model with its text.
+/// A model together with its parsed source files.
 ///
-/// @param homes the protocol class, and the interfaces of the model that it implements: what is
-///     nested in them belongs to the protocol
-/// @param types what is declared in these and beside them, at the first level
-/// @param imports of all files
+/// @param homes the protocol class and the model interfaces that it implements
+/// @param types the types nested directly in `homes`, and the other top-level types
+/// @param imports the imports of all files
 public record ModelSource(
         Model model, List<Declared> homes, List<Declared> types, List<ImportDeclaration> imports) {
 
@@ -79,7 +78,7 @@ public record ModelSource(
         return new ModelSource(model, homes, types, distinct(imports));
     }
 
-    /// Files of one model import much the same, and each import is looked at for every name.
+    /// Removes duplicate imports, because every name lookup scans the list.
     private static List<ImportDeclaration> distinct(List<ImportDeclaration> imports) {
         var texts = new HashSet<String>();
         return imports.stream().filter(each -> texts.add(each.toString())).toList();
@@ -99,9 +98,8 @@ public record ModelSource(
     private static Ungeneratable unparsed(SourceFile file, List<Problem> problems) {
         var what = problems.getFirst().getVerboseMessage().lines().findFirst().orElse("");
         return new Ungeneratable(
-                "a model is read by a parser of its own to be generated: file=%s problem=%s; an enum"
-                                .formatted(file.name(), what)
-                        + " inside of a method must be declared outside");
+                "the code generator cannot parse %s: %s; if an enum".formatted(file.name(), what)
+                        + " is declared inside a method, move it out");
     }
 
     private static Declared declared(TypeDeclaration<?> node, SourceFile file, Class<?> type) {
@@ -143,11 +141,11 @@ public record ModelSource(
 
     private static Ungeneratable missing(Model model, List<SourceFile> files) {
         return new Ungeneratable(
-                "a model is generated from its source: class=%s sources=%s; load it from its .java"
+                "cannot find the source of %s in %s; load the model from its .java"
                                 .formatted(
                                         model.type().getName(),
                                         files.stream().map(SourceFile::name).toList())
-                        + " file, or from a jar that holds it");
+                        + " file, or from a jar that includes the source");
     }
 
     /// The declaration of a class, at any depth.
@@ -164,7 +162,8 @@ public record ModelSource(
     public Declared action(ActionType action) {
         return find(action.record())
                 .orElseThrow(() ->
-                        new Ungeneratable("no source for an action: action=" + action.name()));
+                        new Ungeneratable(
+                                "cannot find the source code of action " + action.name()));
     }
 
     /// The protocol class itself.
@@ -196,8 +195,7 @@ public record ModelSource(
                 .thenComparingInt(each -> each.text().begin(each.node()));
     }
 
-    /// What a simple name means that some file imports from a type of the model in which it is
-    /// nested.
+    /// Resolves a simple name that is imported from an enclosing model type.
     public Optional<Class<?>> imported(String name) {
         return type(name).isPresent()
                 ? Optional.empty()
@@ -261,7 +259,7 @@ public record ModelSource(
                 .anyMatch(in -> !in.isEmpty() && name.startsWith(in + "."));
     }
 
-    /// The method that says what hosts there are.
+    /// Returns the protocol's `setup` method.
     public MethodDeclaration setup() {
         return protocol().methods().stream()
                 .filter(method -> method.getNameAsString().equals("setup"))
@@ -269,7 +267,8 @@ public record ModelSource(
                 .findFirst()
                 .orElseThrow(() ->
                         new Ungeneratable(
-                                "a setup must be written in the protocol class itself: class="
+                                "cannot generate code from an inherited setup method;"
+                                        + " declare it in "
                                         + protocol().name()));
     }
 
@@ -282,7 +281,7 @@ public record ModelSource(
                 .collect(Collectors.toSet());
     }
 
-    /// True when the member of this type is spoken of outside of the type.
+    /// Returns true if the member's name occurs outside its declaring type.
     public boolean isUsedOutside(TypeDeclaration<?> type, String member) {
         return everything().anyMatch(node -> speaksOf(node, member, type));
     }
@@ -296,7 +295,7 @@ public record ModelSource(
                 || node.getChildNodes().stream().anyMatch(each -> speaksOf(each, member, without));
     }
 
-    /// All files, each once; equality of nodes would compare what they say.
+    /// Returns each file once, by identity, because node equality is structural.
     private Stream<Node> everything() {
         Set<Node> files = Collections.newSetFromMap(new IdentityHashMap<>());
         Stream.concat(homes.stream(), types.stream())
@@ -305,13 +304,13 @@ public record ModelSource(
         return files.stream();
     }
 
-    /// The simple name of the record that hosts are configured with: the parameters, or the bounds
-    /// where they are not apart.
+    /// Returns the simple name of the record that configures hosts: the parameters record if
+    /// the bounds contain one, and otherwise the bounds record.
     public String bounds() {
         return model.bounds().parameters().orElse(model.bounds().record()).getSimpleName();
     }
 
-    /// What the bounds call the parameters, where they are apart.
+    /// Returns the name of the bounds component that holds the parameters record, if any.
     public Optional<String> parametersInBounds() {
         return Records.components(model.bounds().record()).stream()
                 .filter(component -> component.getType().isRecord())

@@ -2,7 +2,7 @@ package dev.ironwright.protocols.generator.source;
 
 import com.github.javaparser.ast.Node;
 
-/// Nodes are told apart by identity: two that say the same are equal wherever they stand.
+/// Compares syntax nodes by identity, because JavaParser's `equals` is structural.
 public final class Nodes {
 
     private Nodes() {}

@@ -6,9 +6,9 @@ import com.github.javaparser.ast.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The text of a source file, in which syntax nodes are places.
+/// The text of a source file, with a mapping from syntax nodes to character offsets.
 ///
-/// @param file the file's name
+/// @param file the file name
 /// @param lineStarts the offset at which each line begins
 public record Text(String file, String content, List<Integer> lineStarts) {
 
@@ -23,7 +23,7 @@ public record Text(String file, String content, List<Integer> lineStarts) {
         return new Text(file, content, List.copyOf(starts));
     }
 
-    /// Where the node begins.
+    /// Returns the offset of the node's first character.
     public int begin(Node node) {
         return offset(node.getBegin().orElseThrow());
     }
@@ -38,7 +38,7 @@ public record Text(String file, String content, List<Integer> lineStarts) {
         return content.substring(begin(node), end(node));
     }
 
-    /// How far the line in which this offset lies is indented.
+    /// Returns the indentation of the line that contains the offset.
     public int indent(int offset) {
         int start = content.lastIndexOf('\n', offset - 1) + 1;
         int first = start;
@@ -53,7 +53,7 @@ public record Text(String file, String content, List<Integer> lineStarts) {
         return indent(begin(node));
     }
 
-    /// The line, from 1, in which this offset lies.
+    /// Returns the number of the line that contains the offset, starting at 1.
     public int line(int offset) {
         int line = 0;
         while (line < lineStarts.size() && lineStarts.get(line) <= offset) {

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.source;
 
-/// A model that no implementation can be generated for; the message is for the modeller.
+/// Thrown when a model uses a construct that the generator does not support. The message is
+/// shown to the user.
 public final class Ungeneratable extends RuntimeException {
 
     private static final long serialVersionUID = 1;

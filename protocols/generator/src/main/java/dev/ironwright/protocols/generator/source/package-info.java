@@ -1,4 +1,4 @@
-/// The text of a model, and what in it stands for what. Start at [ModelSource].
+/// Parses a model's source files, resolves names and edits source text. See [ModelSource].
 @NullMarked
 package dev.ironwright.protocols.generator.source;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Makes methods of the host out of actions: what they do is said over fields.
+/// Converts a model action into a host method that updates mutable fields.
 final class ActionMethods {
 
     private final Helpers helpers;
@@ -30,6 +30,7 @@ final class ActionMethods {
 
     /// @param name the method's name
     ActionText written(String name) {
+        helpers.beginMethod();
         refuseWhatCannotMove();
         var scope = scope();
         var rewriter = new Rewriter(scope, helpers);
@@ -70,12 +71,12 @@ final class ActionMethods {
         for (BodyDeclaration<?> member : action.node().getMembers()) {
             if (!(member instanceof MethodDeclaration)
                     && !(member instanceof FieldDeclaration field && field.isStatic())) {
-                throw new Unconvertible("an action with more than methods and constants");
+                throw new Unconvertible("the action has members other than methods and constants");
             }
         }
         var declared = new HashSet<>(Names.declaredIn(step));
         if (!Collections.disjoint(declared, action.componentNames())) {
-            throw new Unconvertible("a variable with the name of a component");
+            throw new Unconvertible("a local variable shadows an action parameter");
         }
     }
 

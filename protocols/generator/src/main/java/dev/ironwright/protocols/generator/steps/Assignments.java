@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Fields that get new values, each worked out from the old values of all.
+/// Converts a simultaneous update of several fields into sequential assignment statements.
 final class Assignments {
 
     private final List<Assignment> waiting;
@@ -16,14 +16,14 @@ final class Assignments {
         waiting = new ArrayList<>(assignments);
     }
 
-    /// A field that gets a new value.
+    /// An assignment to one field of a generated host.
     ///
-    /// @param target the field as it is named where it is assigned
-    /// @param reads the fields whose old values the new one is worked out from
+    /// @param target the left-hand side
+    /// @param reads the fields whose old values the right-hand side uses
     record Assignment(String field, String target, String type, String value, Set<String> reads) {}
 
-    /// The statements, in an order in which no field is changed before it has been read. Where each
-    /// of some fields is worked out from the next, new values are put aside first.
+    /// Orders the assignments so that no field is overwritten before it is read. Temporary
+    /// variables break cycles.
     static List<String> inOrder(List<Assignment> assignments) {
         return new Assignments(assignments).ordered();
     }

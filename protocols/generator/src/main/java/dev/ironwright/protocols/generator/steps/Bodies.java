@@ -4,7 +4,7 @@ import dev.ironwright.protocols.generator.source.Indent;
 
 import java.util.List;
 
-/// Bodies of methods as text.
+/// Inserts statements into the source text of a method body.
 final class Bodies {
 
     private Bodies() {}

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Brings the host into the state that a method of the state record gave back.
+/// Rewrites `return nextState` in a state record's method into updates of the host's fields.
 final class ChangeEnding implements ReturnRewriter.Ending {
 
     private final Changes changes;

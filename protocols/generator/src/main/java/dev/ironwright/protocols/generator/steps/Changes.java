@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The statements that bring a host into a next state.
+/// Converts a next-state expression into statements that update the host's fields.
 final class Changes {
 
     private final Rewriter rewriter;
@@ -29,7 +29,7 @@ final class Changes {
         this.scope = rewriter.scope();
     }
 
-    /// @param fields the fields that may be changed
+    /// Generated statements and the fields that they may modify.
     record Change(List<String> lines, Set<String> fields) {
 
         static final Change NONE = new Change(List.of(), Set.of());
@@ -47,7 +47,6 @@ final class Changes {
         }
     }
 
-    /// The way into this state.
     Change into(Expression next) {
         var state = Shapes.bare(next);
         if (isSelf(state)) {
@@ -79,6 +78,7 @@ final class Changes {
 
     private Change become(Expression state) {
         rewriter.helpers().needWhole();
+        rewriter.helpers().emitted().replacesState = true;
         return change("become(" + rewriter.text(state) + ");", scope.role().fields());
     }
 
@@ -123,6 +123,7 @@ final class Changes {
                 fields.add(name);
             }
         }
+        rewriter.helpers().emitted().assigned.addAll(fields);
         return new Change(Assignments.inOrder(changed), fields);
     }
 

@@ -10,14 +10,12 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which actions leave something open, and so take a parameter that chooses.
-///
-/// @param helpers the host's helpers
+/// Detects nondeterministic actions, whose generated methods need a `Choice` parameter.
 record Choices(Helpers helpers) {
 
     private static final Set<String> OPEN = Set.of("oneOf", "OneOf");
 
-    /// What chooses where there is nothing to choose.
+    /// Returns the `Choice` expression for a deterministic action.
     String none() {
         return type() + ".NONE";
     }

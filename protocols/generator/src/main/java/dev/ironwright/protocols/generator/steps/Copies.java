@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What the constructor of a state record does to its components, when all that it does is to copy
-/// collections: an assignment to the field of a host then makes the same copy.
+/// The defensive copies made by a state record's constructor, which generated field assignments
+/// must repeat.
 ///
-/// @param by the copying type of each component that is copied, such as `Set`
+/// @param by the type whose `copyOf` is called, such as `Set`, by component name
 public record Copies(Map<String, String> by) {
 
     public static final Copies NONE = new Copies(Map.of());
@@ -27,7 +27,7 @@ public record Copies(Map<String, String> by) {
     private static final Pattern FIXED =
             Pattern.compile("(List|Set|Map|Immutable\\w+)\\.(of|copyOf)\\(.*", Pattern.DOTALL);
 
-    /// Nothing when the constructor does more than copy.
+    /// Analyzes the constructor. Returns empty if it does anything other than copy collections.
     public static Optional<Copies> of(Declared state) {
         var constructor = state.canonicalConstructor();
         if (constructor.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.ironwright.protocols.generator.steps;
 
 import java.util.List;
 
-/// How a piece of code hands its value out.
+/// The statement that ends a generated branch: `return`, `yield` or none.
 enum Exit {
     RETURN,
     YIELD,

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// A method of a state or an action that has become a private method of the host.
+/// A private host method generated from a helper method of a state record or action.
 ///
-/// @param given the components of the action that it takes as first arguments
-/// @param dropped the places of arguments that the host knows by itself
-/// @param text the method
-/// @param reads the fields that it looks at
-/// @param changes the fields that it may change
+/// @param given the action components that are passed as leading arguments
+/// @param dropped the indexes of parameters replaced by the host's fields
+/// @param text the method's source
+/// @param reads the fields that it reads
+/// @param changes the fields that it may modify
 record Helper(
         Kind kind,
         String name,
@@ -21,7 +21,7 @@ record Helper(
         Set<String> changes) {
 
     enum Kind {
-        /// Works something out.
+        /// Computes a value.
         ANSWERS,
         /// Brings the host into another state.
         CHANGES,

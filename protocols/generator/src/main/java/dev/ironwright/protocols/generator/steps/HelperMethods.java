@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Makes private methods of the host out of methods of its state or of one action.
+/// Converts helper methods of a state record or action into private host methods.
 final class HelperMethods {
 
     private final Helpers helpers;
@@ -61,7 +61,7 @@ final class HelperMethods {
 
     Helper ofAction(MethodDeclaration method) {
         if (Shapes.isType(method.getType(), role.state().name())) {
-            throw new Unconvertible("an action's method that gives the next state");
+            throw new Unconvertible("a helper method of the action returns the next state");
         }
         var dropped = new ImplicitParameters(owner, role.state().name()).of(method);
         var own = method.getNameAsString();
@@ -96,7 +96,7 @@ final class HelperMethods {
                 text(method, isStatic, head + body), reads.of(method.getBody().orElseThrow()));
     }
 
-    /// What a method that calls itself may count on while it is being written.
+    /// Returns a conservative placeholder for recursive calls.
     private Helper promised(
             Helper.Kind kind, String name, List<String> given, Set<Integer> dropped) {
         var all = Set.copyOf(role.fields());
@@ -115,7 +115,8 @@ final class HelperMethods {
         hidden.retainAll(scope.declared());
         hidden.retainAll(accessors(method));
         if (!hidden.isEmpty()) {
-            throw new Unconvertible("a variable with the name of a component that is looked at");
+            throw new Unconvertible(
+                    "a local variable shadows an action parameter that the method reads");
         }
         return scope;
     }

@@ -10,18 +10,21 @@ import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.Edits;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The methods of states and actions that steps call, and what becomes of them in the host.
+/// Converts and caches the helper methods that one host's actions call.
 ///
-/// A method of the state that answers something becomes a method of the host; one that gives the
-/// next state becomes one that changes the host. Where that cannot be, the state is kept as a value.
+/// A query on the state record becomes a host method, and a method that returns the next state
+/// becomes a mutator. Methods that cannot be converted are called on a snapshot of the state.
 final class Helpers {
 
     private final Role role;
@@ -32,10 +35,11 @@ final class Helpers {
             new IdentityHashMap<>();
     private final List<Helper> inOrder = new ArrayList<>();
 
-    /// How deep we are in code that must do without a value of the whole state.
+    /// The nesting depth of conversions that must not use a snapshot of the state.
     private int strict;
 
-    private boolean performs;
+    private final Map<String, Emitted> emittedByHelper = new HashMap<>();
+    private Emitted emitted = new Emitted();
 
     /// @param methodNames the names of methods that the host has anyway
     Helpers(Role role, TypeNames types, String boundsType, Set<String> methodNames) {
@@ -57,8 +61,18 @@ final class Helpers {
         return boundsType;
     }
 
-    boolean performs() {
-        return performs;
+    /// Starts recording a new method.
+    void beginMethod() {
+        emitted = new Emitted();
+    }
+
+    /// Returns the record of the method that is being generated.
+    Emitted emitted() {
+        return emitted;
+    }
+
+    Emitted emitted(Helper helper) {
+        return Objects.requireNonNull(emittedByHelper.get(helper.name()));
     }
 
     /// The helpers that were made, used or not.
@@ -79,19 +93,20 @@ final class Helpers {
             return scope.field(role.whole());
         }
         needWhole();
+        emitted.takesSnapshot = true;
         return "snapshot()";
     }
 
     void needWhole() {
         if (strict > 0) {
-            throw new Unconvertible("needs the whole state");
+            throw new Unconvertible("the method uses the state record as a value");
         }
         types.state(role);
     }
 
     void needPerform() {
         needWhole();
-        performs = true;
+        emitted.performs = true;
     }
 
     /// A type of the state record in the host's words.
@@ -139,7 +154,7 @@ final class Helpers {
     Optional<String> ofAction(MethodCallExpr call, Rewriter rewriter) {
         var helper = actionHelper(call, rewriter.scope());
         if (helper.filter(h -> h.kind() != Helper.Kind.ANSWERS).isPresent()) {
-            throw new Unconvertible("an outcome that is not handed out at once");
+            throw new Unconvertible("an outcome is used instead of being returned directly");
         }
         return helper.map(h -> h.call(texts(call, rewriter, h)));
     }
@@ -194,7 +209,10 @@ final class Helpers {
         return helper.filter(h -> h.kind() == Helper.Kind.ANSWERS)
                 .filter(h -> h.given().isEmpty() && h.dropped().isEmpty())
                 .map(h -> "this::" + h.name())
-                .orElseThrow(() -> new Unconvertible("a reference to a method that has changed"));
+                .orElseThrow(() ->
+                        new Unconvertible(
+                                "a method reference targets a method whose signature was"
+                                        + " rewritten"));
     }
 
     /// The fields that a called method looks at.
@@ -230,7 +248,7 @@ final class Helpers {
     private Optional<Helper> actionHelper(MethodDeclaration method, Declared action) {
         var helper = made(method, () -> new HelperMethods(this, action).ofAction(method));
         if (helper.isEmpty()) {
-            throw new Unconvertible("a method that stays with the action");
+            throw new Unconvertible("a helper method of the action cannot be converted");
         }
         return helper;
     }
@@ -247,12 +265,16 @@ final class Helpers {
             return known;
         }
         made.put(method, Optional.empty());
+        var caller = emitted;
+        beginMethod();
         Optional<Helper> helper;
         try {
             helper = Optional.of(maker.get());
+            emittedByHelper.put(helper.get().name(), emitted);
         } catch (Unconvertible _) {
             helper = Optional.empty();
         }
+        emitted = caller;
         made.put(method, helper);
         helper.ifPresent(inOrder::add);
         return helper;

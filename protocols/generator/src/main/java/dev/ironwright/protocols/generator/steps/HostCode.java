@@ -20,12 +20,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The methods of a generated host.
+/// The generated members of one host class.
 ///
-/// @param constants what actions had of their own beside methods
-/// @param helpers private methods, callers before what they call
-/// @param performs true when some action takes an outcome as a value
-/// @param sends true when some method but the start sends
+/// @param constants the static fields copied from actions
+/// @param helpers the private methods, callers first
+/// @param performs whether an action applies an `Outcome` value by calling `perform`
+/// @param sends whether an action sends packets
+/// @param takesSnapshot whether an action reads the whole state by calling `snapshot`
+/// @param replacesState whether an action replaces the whole state by calling `become`
+/// @param assigned the fields that actions assign individually
 public record HostCode(
         Role role,
         StartText start,
@@ -33,40 +36,58 @@ public record HostCode(
         List<String> constants,
         List<String> helpers,
         boolean performs,
-        boolean sends) {
+        boolean sends,
+        boolean takesSnapshot,
+        boolean replacesState,
+        Set<String> assigned) {
+
+    /// Creates a host whose actions may read and replace the whole state.
+    public HostCode(
+            Role role,
+            StartText start,
+            List<ActionText> actions,
+            List<String> constants,
+            List<String> helpers,
+            boolean performs,
+            boolean sends) {
+        this(role, start, actions, constants, helpers, performs, sends, true, true, Set.of());
+    }
 
     /// Names of methods that every host may have.
     static final Set<String> OWN =
             Set.of("snapshot", "become", "perform", "startOf", "initial", "toString");
 
-    /// Makes the methods of a role.
+    /// Generates the members for a role.
     ///
-    /// @param verbatim the actions that keep their form
-    /// @throws Ungeneratable when an action or a start cannot be read
+    /// @param verbatim the actions to copy instead of rewriting
+    /// @throws Ungeneratable if an action or the initial state has an unsupported form
     public static HostCode of(ModelSource model, Role role, TypeNames types, Set<String> verbatim) {
         var helpers = new Helpers(role, types.inside(role), model.bounds(), taken(model, role));
         var actions = new ArrayList<ActionText>();
         var constants = new LinkedHashSet<String>();
+        var emitted = new Emitted();
         for (var action : role.actions()) {
             var text = action(action, helpers, verbatim.contains(action.name()));
             actions.add(text);
+            emitted.add(helpers.emitted());
             if (text.rule().isEmpty()) {
                 constants.addAll(constants(action, helpers));
             }
         }
         var used = used(actions, helpers);
-        var sends =
-                helpers.performs()
-                        || actions.stream().anyMatch(each -> sends(each.text(), role))
-                        || used.stream().anyMatch(text -> sends(text, role));
+        used.forEach(helper -> emitted.add(helpers.emitted(helper)));
+        var sends = emitted.performs || emitted.sends;
         return new HostCode(
                 role,
                 new Starts(model, helpers, sends).written(),
                 List.copyOf(actions),
                 List.copyOf(constants),
-                used,
-                helpers.performs(),
-                sends);
+                used.stream().map(Helper::text).toList(),
+                emitted.performs,
+                sends,
+                emitted.takesSnapshot,
+                emitted.replacesState || emitted.performs,
+                Set.copyOf(emitted.assigned));
     }
 
     private static Set<String> taken(ModelSource model, Role role) {
@@ -77,10 +98,6 @@ public record HostCode(
         return taken;
     }
 
-    private static boolean sends(String text, Role role) {
-        return Pattern.compile("\\b" + role.out() + "\\.(send|broadcast)\\(").matcher(text).find();
-    }
-
     private static ActionText action(Declared action, Helpers helpers, boolean verbatim) {
         var step = step(action);
         var name = Names.method(action.name());
@@ -88,7 +105,7 @@ public record HostCode(
             try {
                 return new ActionMethods(helpers, action, step).written(name);
             } catch (Unconvertible _) {
-                // The step keeps its form.
+                // Fall back to copying the action.
             }
         }
         return new VerbatimAction(helpers, action, step).written(name);
@@ -98,7 +115,8 @@ public record HostCode(
         return action.method("step")
                 .orElseThrow(() ->
                         new Ungeneratable(
-                                "an action is generated from a method `step` of its own: action="
+                                "cannot generate code from an inherited or overloaded"
+                                        + " `step` method; declare exactly one in "
                                         + action.name()));
     }
 
@@ -110,17 +128,19 @@ public record HostCode(
     }
 
     /// The helpers that are called, in the order of the first call.
-    private static List<String> used(List<ActionText> actions, Helpers helpers) {
-        var texts = new ArrayList<String>();
-        actions.forEach(action -> texts.add(action.text()));
-        for (int i = 0; i < texts.size(); i++) {
-            var text = texts.get(i);
+    private static List<Helper> used(List<ActionText> actions, Helpers helpers) {
+        var used = new ArrayList<Helper>();
+        for (int i = 0; i < actions.size() + used.size(); i++) {
+            var text =
+                    i < actions.size()
+                            ? actions.get(i).text()
+                            : used.get(i - actions.size()).text();
             helpers.made().stream()
-                    .filter(helper -> call(text, helper) >= 0 && !texts.contains(helper.text()))
+                    .filter(helper -> call(text, helper) >= 0 && !used.contains(helper))
                     .sorted(Comparator.comparingInt(helper -> call(text, helper)))
-                    .forEach(helper -> texts.add(helper.text()));
+                    .forEach(used::add);
         }
-        return List.copyOf(texts.subList(actions.size(), texts.size()));
+        return used;
     }
 
     /// Where the text first calls the helper; negative when it does not.

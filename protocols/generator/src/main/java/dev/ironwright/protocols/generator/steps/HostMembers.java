@@ -10,8 +10,8 @@ import com.github.javaparser.ast.type.ClassOrInterfaceType;
 
 import java.util.List;
 
-/// What of a state record goes to the generated host as it is: nested types, and static members that
-/// do not speak of the state as a value.
+/// Selects the members of a state record that are copied unchanged to the generated host:
+/// nested types, and static members that do not refer to the record's type.
 public final class HostMembers {
 
     private HostMembers() {}

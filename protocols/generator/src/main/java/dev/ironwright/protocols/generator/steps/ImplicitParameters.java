@@ -11,12 +11,13 @@ import dev.ironwright.protocols.generator.source.Declared;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Implicit parameters: those of an action's own methods that always stand for the host itself.
+/// Finds helper method parameters that always receive the acting host's state or `Local`. The
+/// generated method reads the host's fields instead.
 ///
-/// @param state the simple name of the state's type
+/// @param state the simple name of the state type
 record ImplicitParameters(Declared action, String state) {
 
-    /// The places of those parameters.
+    /// Returns the indexes of those parameters.
     Set<Integer> of(MethodDeclaration method) {
         var dropped = new TreeSet<Integer>();
         for (int i = 0; i < method.getParameters().size(); i++) {

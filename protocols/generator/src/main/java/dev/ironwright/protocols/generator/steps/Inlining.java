@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds starts of the form `to(idle(at.index(), bounds))` or `start(at, bounds)`, where a method of
-/// the protocol class gives the state or the outcome.
+/// Finds a call that can be inlined in a host's initial-state expression, such as `idle` in
+/// `to(idle(at.index(), bounds))`.
 record Inlining(ModelSource model, Role role) {
 
-    /// The method, and what its parameters are given.
+    /// A method to inline and the argument for each of its parameters.
     record Inlined(MethodDeclaration method, Map<Parameter, Expression> arguments) {
 
         boolean givesOutcome() {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
-/// Finds names that are free, and those that are not.
+/// Chooses identifiers for generated code that do not clash with existing names.
 public final class Names {
 
     /// Methods of every object that no other method may have the name of.

@@ -18,9 +18,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Which fields of the host a piece of code looks at, at the latest when its value is used.
-///
-/// A variable that holds a lambda looks at what the lambda looks at whenever it is mentioned.
+/// Computes which host fields an expression reads. A use of a variable that holds a lambda
+/// counts as reading every field that the lambda reads.
 final class Reads {
 
     private final Scope scope;

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Rewrites every return of a method's body, and keeps all else as its author wrote it.
+/// Rewrites the return statements of a method body, preserving the rest of its source text.
 final class ReturnRewriter implements Edits.Rule {
 
     private final Rewriter rewriter;
@@ -44,7 +44,7 @@ final class ReturnRewriter implements Edits.Rule {
         this.source = rewriter.scope().owner().text();
     }
 
-    /// How one result of a method is handed out.
+    /// A strategy for converting a returned expression into statements.
     interface Ending {
 
         /// The statements that do what the result says and leave.
@@ -113,7 +113,7 @@ final class ReturnRewriter implements Edits.Rule {
             yields.addAll(waysOut(entry));
         }
         if (!exit.hasValue() && yields.stream().anyMatch(YieldStmt.class::isInstance)) {
-            throw new Unconvertible("a switch with yields that has no value any more");
+            throw new Unconvertible("a switch that uses yield cannot be converted to a statement");
         }
         var text = Indent.cut(Edits.apply(source, choice, this), source.indent(choice));
         var lines = new ArrayList<String>();

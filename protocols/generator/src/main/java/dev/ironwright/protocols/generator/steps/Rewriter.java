@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes the expressions of a step as a method of the host says them: `self.epoch` becomes `epoch`.
+/// Rewrites an action's expressions to use the host's fields: `self.epoch` becomes `epoch`.
 final class Rewriter implements Edits.Rule {
 
     private final Scope scope;

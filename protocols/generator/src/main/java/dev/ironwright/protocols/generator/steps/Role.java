@@ -9,14 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The hosts that share one kind of state, and what their generated class calls things.
+/// A role (the hosts that share a state type), with the identifiers of its generated class.
 ///
-/// @param host the generated class
-/// @param stateType the type of a value of the whole state, inside the generated class
-/// @param at the field that knows the other hosts
-/// @param out the field that takes what is sent
-/// @param bounds the field with the bounds, where actions look at them
-/// @param whole the field with the state, where it is not a record
+/// @param host the name of the generated class
+/// @param stateType the name of the state type inside that class
+/// @param at the name of the `Local` field
+/// @param out the name of the `Outbox` field
+/// @param bounds the name of the bounds field, if actions read the bounds
+/// @param whole the name of the state field, if the state is not a record
 public record Role(
         Declared state,
         List<Declared> actions,
@@ -75,7 +75,7 @@ public record Role(
                 || actions.stream().anyMatch(action -> Names.method(action.name()).equals(name));
     }
 
-    /// True of actions that look at the bounds, which the host then holds.
+    /// Returns true if any action reads the bounds, so that the host needs a field for them.
     public boolean looksAtBounds(String bounds) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())

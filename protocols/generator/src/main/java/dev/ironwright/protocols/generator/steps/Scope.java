@@ -9,14 +9,14 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// What names mean in a method of the model that becomes a method of a host.
+/// The names in scope in a model method that is being converted to a host method.
 ///
-/// @param owner the action or state record that the method is written in
-/// @param self the parameter that stands for the host's own state
-/// @param at the parameter that stands for what the host knows of the others
+/// @param owner the action or state record that declares the method
+/// @param self the parameter that holds the host's state
+/// @param at the `Local` parameter
 /// @param bounds the component that holds the bounds
-/// @param given the components that become parameters of the method
-/// @param declared the variables that are declared in the method, whose names may hide fields
+/// @param given the components that become method parameters
+/// @param declared the local variables, which may shadow fields
 record Scope(
         Declared owner,
         Role role,

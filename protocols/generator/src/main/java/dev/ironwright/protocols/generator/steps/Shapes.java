@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What expressions of a step look like.
+/// Recognizes syntax patterns in actions, such as `skip(…)` and `to(…).send(…)`.
 final class Shapes {
 
     private static final Set<String> ANSWERS = Set.of("to", "skip", "stay", "oneOf");
 
     private Shapes() {}
 
-    /// A message, or the hosts that it goes to: the arguments of `send` or `broadcast`.
+    /// A parsed call to `send` or `broadcast`.
     record Send(String method, Expression to, Expression message) {}
 
-    /// `to(next)` with what is sent.
+    /// A parsed `to(next)` call and the sends chained to it.
     record Move(Expression next, List<Send> sends) {}
 
     static Expression bare(Expression expression) {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the host that starts as an outcome says.
+/// Rewrites a returned initial state into statements that construct the generated host.
 final class StartEnding implements ReturnRewriter.Ending {
 
     private final Rewriter rewriter;
@@ -32,10 +32,10 @@ final class StartEnding implements ReturnRewriter.Ending {
         this.names = names;
     }
 
-    /// What the parts of a host's start are called.
+    /// The identifiers available in a generated host's factory method.
     ///
-    /// @param host the arguments that every host is made with
-    /// @param out where the host sends
+    /// @param host the constructor arguments that precede the state
+    /// @param out the name of the outbox
     record StartNames(List<String> host, String out, String choice) {}
 
     /// True when some way out took an outcome as a value.

@@ -2,15 +2,14 @@ package dev.ironwright.protocols.generator.steps;
 
 import java.util.List;
 
-/// The method that makes a host as it starts.
+/// The source of the factory method that creates a host in its initial state.
 ///
-/// @param parameters what it takes, in order
 /// @param text the method with its doc comment
-/// @param performs true when it takes an outcome as a value
-/// @param takesState true when it makes the host out of a value of the whole state
+/// @param performs whether it applies an `Outcome` value
+/// @param takesState whether it constructs the host from a state record
 public record StartText(
         String name, List<Given> parameters, String text, boolean performs, boolean takesState) {
 
-    /// A parameter.
+    /// A parameter of a generated host's factory method.
     public record Given(String type, String name) {}
 }

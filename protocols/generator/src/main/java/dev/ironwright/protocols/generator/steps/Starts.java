@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Makes the method that gives a host as it starts, out of what the setup says of its role.
+/// Generates a host's factory method from the initial state given in the protocol's `setup`.
 final class Starts {
 
     private final ModelSource model;
@@ -41,13 +41,12 @@ final class Starts {
         this.role = helpers.role();
     }
 
-    /// What gives the start: an expression or a body, and the name of its only parameter.
+    /// The parsed function that computes a host's initial state, and the name of its parameter.
     private record Start(Node code, Optional<Expression> value, String at) {}
 
-    /// The names of the start's parameters.
+    /// The parameter names of a generated host's factory method.
     ///
-    /// @param out where the host sends
-    /// @param choice what chooses, where something is left open
+    /// @param choice empty if the initial state is deterministic
     private record Plan(String at, String out, Optional<String> choice) {}
 
     StartText written() {
@@ -69,7 +68,7 @@ final class Starts {
         return new StartText(
                 name,
                 parameters,
-                "/// A host as it starts.\npublic static %s %s(%s) %s"
+                "/// Creates a host in its initial state.\npublic static %s %s(%s) %s"
                         .formatted(role.host(), name, text, body),
                 ending.performs(),
                 ending.takesState());
@@ -84,7 +83,8 @@ final class Starts {
         var said = boundsName() + "." + parameters.get() + "()";
         if (mentions(start.code().toString().replace(said, ""), boundsName())) {
             throw new Ungeneratable(
-                    "a host starts with what it has when it runs: role=%s; give it %s and no other bounds"
+                    ("the initial state of %s depends on search bounds, which servers"
+                                    + " do not have; use only %s")
                             .formatted(role.state().name(), said));
         }
         return Map.of(said, boundsName());
@@ -240,8 +240,9 @@ final class Starts {
 
     private Ungeneratable unread() {
         return new Ungeneratable(
-                "a start is read from the setup: role=%s; write `hosts(%s.class, …, at -> …)` in the"
+                ("cannot find the initial state of %s; write `hosts(%s.class, …, at ->"
+                                        + " …)` directly in the")
                                 .formatted(role.state().name(), role.state().name())
-                        + " method setup itself");
+                        + " setup method");
     }
 }

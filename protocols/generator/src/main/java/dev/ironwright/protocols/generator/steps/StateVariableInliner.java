@@ -13,8 +13,8 @@ import dev.ironwright.protocols.generator.source.Nodes;
 
 import java.util.Optional;
 
-/// Inlines variables that only pass the next state on: `var next = self.in(PUT); return to(next)…`,
-/// where nothing else speaks of `next`.
+/// Inlines a next-state variable that is used only once, as in `var next = …; return
+/// to(next);`.
 final class StateVariableInliner {
 
     private StateVariableInliner() {}

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Does what an outcome says: changes fields, sends, and answers whether the step was taken.
+/// Rewrites an action's returned outcome into field updates, sends and a `Step` result.
 final class StepEnding implements ReturnRewriter.Ending {
 
     private final Rewriter rewriter;
@@ -72,7 +72,7 @@ final class StepEnding implements ReturnRewriter.Ending {
             sent.addAll(reads.of(send.message()));
             sends.add(statement(send));
         }
-        // What is sent speaks of the state before the step.
+        // Send first if the messages read fields that the step modifies.
         var early = change.touches(sent);
         var lines = new ArrayList<String>();
         lines.addAll(early ? sends : change.lines());
@@ -86,6 +86,7 @@ final class StepEnding implements ReturnRewriter.Ending {
     }
 
     private String statement(Shapes.Send send) {
+        rewriter.helpers().emitted().sends = true;
         var scope = rewriter.scope();
         return "%s.%s(%s);"
                 .formatted(

@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What the types of the model are called in the generated code.
+/// Maps model type names to their names in generated code.
 ///
-/// A state record's name is taken by the generated host. Where the model means a value of the state
-/// the record itself is carried over, under another name, and this remembers that it is needed.
+/// The host class takes the name of its state record. If the code also uses the record as a
+/// value, the record is renamed and marked for inclusion.
 public final class TypeNames implements Edits.Rule {
 
     private static final String API = "dev.ironwright.protocols";
@@ -63,7 +63,8 @@ public final class TypeNames implements Edits.Rule {
         return model;
     }
 
-    /// The name of a type of the generated runtime, where the model has one of that name another.
+    /// Returns the name of a support class, prefixed with `Host` if it clashes with a model
+    /// type.
     public String runtime(String name) {
         return model.type(name).isEmpty() ? name : "Host" + name;
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.steps;
 
-/// A shape of code that has no counterpart over mutable fields; another form is taken instead.
+/// Thrown when model code cannot be rewritten to use mutable fields. The generator then copies
+/// the code instead.
 final class Unconvertible extends RuntimeException {
 
     private static final long serialVersionUID = 1;

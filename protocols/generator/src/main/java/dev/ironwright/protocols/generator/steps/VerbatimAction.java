@@ -16,14 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keeps an action as it is, a record that answers from a value of the state, and makes a method of
-/// the host that does what it answers. Right for every action; the last resort for readers.
+/// Copies an action record into the host and generates a method that applies its outcome. This
+/// fallback works for every action, but is less readable than a rewritten method.
 record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) {
 
     private static final Set<String> ACTIONS = Set.of("HostAction", "Receive", "ReadInbox");
     private static final Set<String> OVERRIDDEN = Set.of("step", "reads");
 
     ActionText written(String name) {
+        helpers.beginMethod();
         helpers.needPerform();
         var scope = Scope.state(helpers.role(), step);
         var state = helpers.snapshot(scope);
@@ -88,7 +89,7 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
 
     private String rule(String name) {
         var text = Edits.apply(action.text(), action.node(), this::replace);
-        return "/// What [#%s] does, as the model says it.\nprivate %s"
+        return "/// The model action that [#%s] evaluates.\nprivate %s"
                 .formatted(name, Indent.cut(text, action.text().indent(action.node())));
     }
 

@@ -1,7 +1,6 @@
-/// Turns steps, which compute the next state, into methods that change fields.
+/// Converts actions, which return a new state, into methods that update fields. See [HostCode].
 ///
-/// Start at [HostCode]. A step whose shape is not known here keeps its form and is run on a value of
-/// the host's fields, so that every step has a method and none means something else than before.
+/// An action that cannot be rewritten is copied and evaluated on a snapshot of the fields.
 @NullMarked
 package dev.ironwright.protocols.generator.steps;
 

@@ -13,7 +13,7 @@ class TicketTest {
         assertHolds(new Ticket());
     }
 
-    /// The claims would notice the mistake in `Ticket.keeps-it.variant`.
+    /// Verifies that the checker finds the bug in `Ticket.keeps-it.variant`.
     @Test
     void theSeededBugIsFound() {
         ProtocolCheck.of(new Ticket()).variant("keeps-it").run();

@@ -44,7 +44,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- States are kept outside of the heap. -->
+          <!-- The checker stores states off-heap. -->
           <argLine>--enable-native-access=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>

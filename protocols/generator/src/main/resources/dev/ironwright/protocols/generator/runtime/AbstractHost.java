@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// A host as the runtime drives it: packets go to the actions that receive them, and all other
-/// actions get their turns.
+/// Base class that adapts a generated host to the server runtime. It dispatches packets to
+/// receive actions and polls all other actions.
 ///
-/// @param <M> the messages
-/// @param <S> what the host remembers, as a value
+/// @param <M> the message type
+/// @param <S> the record that holds the persistent state
 public abstract class AbstractHost<M extends Message, S extends Record> implements Host {
 
-    /// An action that would only say the same again waits for so long, in milliseconds.
+    /// The minimum interval between retransmissions, in milliseconds.
     private static final long PAUSE = 100;
 
-    /// Ticks of clocks are counted from here, the beginning of 2026, and are so long.
+    /// The epoch of the tick clock: the start of 2026, in Unix milliseconds.
     private static final long FIRST_TICK = 1_767_225_600_000L;
 
     private static final long TICK = 100;
@@ -32,10 +32,10 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     private static final int CACHED_MESSAGES = 1024;
     private static final int MAX_CACHED_LENGTH = 1 << 13;
 
-    /// What happens in the host's actions is sent from here.
+    /// Buffers the packets that actions send.
     protected final Outbox out;
 
-    /// Decides what the protocol leaves open.
+    /// Resolves nondeterministic choices.
     protected final SeededChoice choice;
 
     /// Recently skipped messages by the identity of their bytes, so that retries need no decoding.
@@ -44,10 +44,10 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     private final HostId self;
     private long now;
 
-    /// Until then nothing is said again.
+    /// Retransmissions are suppressed until this time.
     private long quietUntil;
 
-    /// While actions have their turns: the state and the number of packets after the last of them.
+    /// The state after the most recent action.
     private S last;
 
     private int sent;
@@ -55,20 +55,20 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     private boolean moved;
     private boolean repeated;
 
-    /// Told of every step; null while nobody listens.
+    /// Notified of every step, unless null.
     private StepListener listener;
 
-    /// The packet that is being received, when one is.
+    /// The packet being delivered, or null.
     private Letter received;
 
-    /// A host that starts.
+    /// Creates a host in its initial state.
     protected AbstractHost(HostId self) {
         this.self = self;
         this.out = new Outbox(self);
         this.choice = new SeededChoice(self.toString().hashCode());
     }
 
-    /// A host that goes on.
+    /// Restores a host from a snapshot.
     protected AbstractHost(HostId self, ByteReader from) throws MalformedMessageException {
         this.self = self;
         this.out = new Outbox(self);
@@ -76,16 +76,17 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         this.quietUntil = from.int64();
     }
 
-    /// Gives a message to the actions that receive it, until one takes it.
+    /// Offers a message to each matching action until one accepts it.
     protected abstract boolean receive(HostId source, M message);
 
     /// The bounds of the protocol.
     protected abstract Object bounds();
 
-    /// Gives every action that needs no packet to [#tried], with all of its parameters.
+    /// Calls every action that needs no packet, for all parameter values, and passes each
+    /// result to [#tried].
     protected abstract void tryAll();
 
-    /// What the host remembers now.
+    /// Returns the current persistent state.
     protected abstract S saved();
 
     protected abstract void write(ByteWriter to, S saved);
@@ -153,10 +154,10 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         return moved;
     }
 
-    /// Takes what became of an action that had its turn. One that changes nothing, and only repeats
-    /// what it sent, does so now and then.
+    /// Handles the result of a polled action. An action that sends without changing the state
+    /// is a retransmission, and is rate-limited.
     ///
-    /// @param parameters in the order of the model, without the bounds
+    /// @param parameters the action's parameters in declaration order, without the bounds
     protected final void tried(String action, Step step, Object... parameters) {
         if (step.wasTaken()) {
             var next = saved();
@@ -175,9 +176,7 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         seed = choice.seed();
     }
 
-    /// Takes what became of an action that was given a packet.
-    ///
-    /// @return true when it took the packet
+    /// Handles the result of a receive action, and returns true if it consumed the packet.
     protected final boolean took(String action, Step step, Object... parameters) {
         if (step.wasTaken() && listener != null) {
             tell(action, parameters, saved());
@@ -217,12 +216,12 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         return new Packet<>(source, self, message);
     }
 
-    /// What the clock shows, in milliseconds since 1970.
+    /// Returns the host's time in Unix milliseconds.
     protected final long now() {
         return now;
     }
 
-    /// What the clock shows, in tenths of a second since the beginning of 2026.
+    /// Returns the host's time in tenths of a second since the start of 2026.
     protected final int ticks() {
         return Math.clamp((now - FIRST_TICK) / TICK, 0, Integer.MAX_VALUE);
     }

@@ -9,13 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads what [ByteWriter] has written, and nothing else.
-///
-/// Trusts no length: a count is refused before anything is allocated for it when the bytes that are
-/// left could not hold so many values. What is nested too deep is refused as well.
+/// Decodes the binary format of [ByteWriter]. Lengths are checked against the remaining input
+/// before memory is allocated, and nesting depth is limited.
 public final class ByteReader {
 
-    /// No message is longer than this, so that a frame of the transport has room for it.
+    /// The maximum message size, which fits in one transport frame.
     public static final int MAX_BYTES = (1 << 28) - (1 << 10);
 
     private static final int MAX_DEPTH = 100;
@@ -23,12 +21,12 @@ public final class ByteReader {
     /// The runtime reads snapshots on a stack that is large enough for this depth.
     private static final int MAX_STATE_DEPTH = 200_000;
 
-    /// Shorter lists are read as fast as they are compared; longer messages are not kept for long.
+    /// Size limits for caching: short lists decode quickly, and large messages retain memory.
     private static final int LEAST_REPEATED = 32;
 
     private static final int MOST_REPEATED = 1 << 16;
 
-    /// The list that was read last. Any thread may see any of them, each of which is true.
+    /// The last decoded list. Races are benign, because every entry is immutable and valid.
     private static Known known = new Known(List.of(), element -> element, new byte[0], 0, 0);
 
     /// The role that was read last. Ids that share one string are faster to compare.
@@ -44,7 +42,8 @@ public final class ByteReader {
         this(ByteBuffer.wrap(bytes));
         if (bytes.length > MAX_BYTES) {
             throw new MalformedMessageException(
-                    "a message is too long: bytes=%d max=%d".formatted(bytes.length, MAX_BYTES));
+                    "the message has %d bytes, more than the limit of %d"
+                            .formatted(bytes.length, MAX_BYTES));
         }
     }
 
@@ -52,7 +51,7 @@ public final class ByteReader {
         this.bytes = bytes;
     }
 
-    /// Reads what a host has written for itself, however long.
+    /// Returns a reader for a saved host state, which has no size limit.
     public static ByteReader ofAny(byte[] bytes) {
         var reader = new ByteReader(ByteBuffer.wrap(bytes));
         reader.maxDepth = MAX_STATE_DEPTH;
@@ -71,8 +70,8 @@ public final class ByteReader {
         return !mayEndEarly || bytes.hasRemaining();
     }
 
-    /// A list and its bytes. Hosts often tell each other the same again, as voters say what they
-    /// vote for.
+    /// A cached list and its encoding. Consecutive messages, such as votes, often repeat a
+    /// list.
     private record Known(List<?> list, Element<?> element, byte[] bytes, int from, int to) {
 
         boolean follows(Element<?> wanted, ByteBuffer in) {
@@ -86,20 +85,20 @@ public final class ByteReader {
 
     private record KnownRole(String name, byte[] encoded) {}
 
-    /// Reads one value.
+    /// Decodes one value, such as a collection element.
     @FunctionalInterface
     public interface Element<T> {
         T read(ByteReader from) throws MalformedMessageException;
     }
 
-    /// Refuses bytes behind the message.
+    /// Verifies that the input has been consumed completely.
     public void end() throws MalformedMessageException {
         if (bytes.hasRemaining()) {
-            throw malformed("bytes behind the message: count=" + bytes.remaining());
+            throw malformed(bytes.remaining() + " unexpected bytes follow the message");
         }
     }
 
-    /// Which case of a union follows.
+    /// Reads the tag that identifies a subtype of a sealed type.
     public int tag() throws MalformedMessageException {
         return Byte.toUnsignedInt(int8());
     }
@@ -107,7 +106,7 @@ public final class ByteReader {
     public boolean bool() throws MalformedMessageException {
         int value = int8();
         if (value != 0 && value != 1) {
-            throw malformed("neither true nor false: value=" + value);
+            throw malformed("invalid boolean value " + value);
         }
         return value == 1;
     }
@@ -159,7 +158,7 @@ public final class ByteReader {
     /// Rejects an added component that the writer would have omitted.
     public <M extends Map<?, ?>> M nonEmpty(M added) throws MalformedMessageException {
         if (added.isEmpty()) {
-            throw malformed("an added component is empty:");
+            throw malformed("an added component is empty");
         }
         return added;
     }
@@ -168,7 +167,7 @@ public final class ByteReader {
         int ordinal = int16();
         var constants = type.getEnumConstants();
         if (ordinal < 0 || ordinal >= constants.length) {
-            throw malformed("no such %s: ordinal=%d".formatted(type.getSimpleName(), ordinal));
+            throw malformed("invalid %s ordinal %d".formatted(type.getSimpleName(), ordinal));
         }
         return constants[ordinal];
     }
@@ -215,7 +214,7 @@ public final class ByteReader {
         return list;
     }
 
-    /// Elements in the order of their bytes, each once: a set has one encoding.
+    /// Reads a set, accepting only its canonical encoding.
     public <T> Set<T> set(int least, Element<? extends T> element)
             throws MalformedMessageException {
         int size = int32();
@@ -231,7 +230,7 @@ public final class ByteReader {
         return keepsOrder(size, values) ? set : StableSet.ordered(set);
     }
 
-    /// Entries in the order of their keys' bytes, each key once.
+    /// Reads a map, accepting only its canonical encoding.
     public <K, V> Map<K, V> map(int least, Element<? extends K> key, Element<? extends V> element)
             throws MalformedMessageException {
         int size = int32();
@@ -251,12 +250,12 @@ public final class ByteReader {
     /// A complemented size marks a collection that was written in an order of its own.
     private boolean keepsOrder(int size, Set<?> keys) throws MalformedMessageException {
         if (size < 0 && (keys.size() != ~size || ValueOrder.isSorted(keys))) {
-            throw malformed("an ordered collection has duplicates or is in the default order:");
+            throw malformed("an ordered collection has duplicates or is in the default order");
         }
         return size < 0;
     }
 
-    /// Sees to it that each of some values has greater bytes than the one before.
+    /// Verifies that encoded set elements or map keys are in strictly ascending byte order.
     private final class Order {
         private int from;
         private int to;
@@ -276,7 +275,7 @@ public final class ByteReader {
             int now = bytes.position();
             var all = bytes.array();
             if (required && !first && Arrays.compareUnsigned(all, from, to, all, next, now) >= 0) {
-                throw malformed("elements out of order, or one twice:");
+                throw malformed("elements are duplicated or out of order");
             }
             first = false;
             from = next;
@@ -284,10 +283,10 @@ public final class ByteReader {
         }
     }
 
-    /// Reads a value that may hold values of its own kind.
+    /// Reads a value of a recursive type, enforcing the depth limit.
     public <T> T nested(Element<? extends T> element) throws MalformedMessageException {
         if (depth >= maxDepth) {
-            throw malformed("values are nested too deep: max=" + maxDepth);
+            throw malformed("values are nested deeper than the limit of " + maxDepth);
         }
         depth++;
         T value = element.read(this);
@@ -295,12 +294,12 @@ public final class ByteReader {
         return value;
     }
 
-    /// What is wrong at the place that was read last.
+    /// Returns an exception that reports a problem at the current offset.
     public MalformedMessageException malformed(String what) {
-        return new MalformedMessageException(what + " at=" + bytes.position());
+        return new MalformedMessageException(what + " at offset " + bytes.position());
     }
 
-    /// A number of elements that may well follow.
+    /// Reads an element count and checks it against the remaining input.
     private int count(int least) throws MalformedMessageException {
         return checked(int32(), least);
     }
@@ -308,7 +307,7 @@ public final class ByteReader {
     private int checked(int count, int least) throws MalformedMessageException {
         if (count < 0 || (long) count * least > bytes.remaining()) {
             throw malformed(
-                    "a count that cannot be true: count=%d bytes left=%d"
+                    "invalid element count %d with %d bytes remaining"
                             .formatted(count, bytes.remaining()));
         }
         return count;
@@ -317,7 +316,7 @@ public final class ByteReader {
     private void need(int count) throws MalformedMessageException {
         if (bytes.remaining() < count) {
             throw malformed(
-                    "the message ends too soon: needed=%d left=%d"
+                    "the message is truncated: expected %d more bytes but found %d"
                             .formatted(count, bytes.remaining()));
         }
     }

@@ -4,24 +4,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Writes values as bytes, numbers with their highest byte first. [ByteReader] reads them.
+/// Encodes values in the big-endian binary format that [ByteReader] decodes.
 public final class ByteWriter {
 
     private byte[] bytes = new byte[128];
     private int size;
 
-    /// Writes one value.
+    /// Encodes one value, such as a collection element.
     @FunctionalInterface
     public interface Element<T> {
         void write(ByteWriter to, T value);
     }
 
-    /// All that was written.
+    /// Returns a copy of the bytes written so far.
     public byte[] bytes() {
         return Arrays.copyOf(bytes, size);
     }
 
-    /// Makes room for so many bytes, and says where they go.
+    /// Reserves `count` bytes and returns their offset.
     private int room(int count) {
         int at = size;
         size = Math.addExact(size, count);
@@ -32,7 +32,7 @@ public final class ByteWriter {
         return at;
     }
 
-    /// Which case of a union follows.
+    /// Writes the tag that identifies a subtype of a sealed type.
     public void tag(int tag) {
         int8((byte) tag);
     }

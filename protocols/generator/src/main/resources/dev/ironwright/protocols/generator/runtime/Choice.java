@@ -1,19 +1,23 @@
 import java.util.random.RandomGenerator;
 
-/// Decides what the protocol leaves open. Every answer is right; the model was checked for all.
+/// Resolves a protocol's nondeterministic choices. The model checker explores every
+/// alternative, so an implementation may pick any.
 @FunctionalInterface
 public interface Choice {
 
-    /// For whoever has nothing to choose.
+    /// For deterministic actions. Throws if there is more than one alternative.
     Choice NONE =
             options -> {
                 if (options > 1) {
-                    throw new IllegalStateException("a choice is open: options=" + options);
+                    throw new IllegalStateException(
+                            "the action is nondeterministic; replace Choice.NONE with a"
+                                    + " Choice that returns an index below "
+                                    + options);
                 }
                 return 0;
             };
 
-    /// One of the numbers from 0 to `options - 1`.
+    /// Returns an index from 0 to `options - 1`.
     int among(int options);
 
     /// Chooses at random.

@@ -1,4 +1,4 @@
-/// What a host's clock shows; clocks tick one by one.
+/// A reading of a host's local clock, in ticks.
 public record Clock(int tick) {
 
     @Override

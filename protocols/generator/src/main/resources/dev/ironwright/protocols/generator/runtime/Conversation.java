@@ -1,22 +1,21 @@
 import java.util.List;
 import java.util.Optional;
 
-/// A program outside as it talks to the hosts: it makes messages of requests, which are texts, and hears
-/// the answers.
-///
-/// Each client has one, with a public constructor that takes its own name and the list of all servers.
+/// The client side of a protocol: converts text requests to messages, and messages to
+/// responses. Each client has one instance, whose public constructor takes the client's ID and
+/// the list of servers.
 public interface Conversation<M extends Message> {
 
-    /// Begins a request. The one before was answered.
+    /// Starts a request after the previous one has completed.
     ///
-    /// @return what to send
-    /// @throws IllegalArgumentException when the request means nothing
+    /// @return the packets to send
+    /// @throws IllegalArgumentException if the request is invalid
     List<Packet<M>> ask(String request);
 
-    /// The answer is late, or a connection has ended: what to send again.
+    /// Returns the packets to resend after a timeout or a closed connection.
     List<Packet<M>> askAgain();
 
-    /// A host says something.
+    /// Handles a message from a server.
     Heard<M> hear(HostId source, M message);
 
     /// Returns the message that lets a server discard its state for this client. The runtime
@@ -26,9 +25,9 @@ public interface Conversation<M extends Message> {
         return Optional.empty();
     }
 
-    /// What was heard.
+    /// The client's reaction to a server message.
     ///
-    /// @param packets what to send because of it
-    /// @param answer the answer to the request, when it is known now
+    /// @param packets the packets to send
+    /// @param answer the response, if the request has completed
     record Heard<M extends Message>(List<Packet<M>> packets, Optional<String> answer) {}
 }

@@ -5,15 +5,12 @@ import dev.ironwright.runtime.HostName;
 import java.util.List;
 import java.util.function.Function;
 
-/// Lets the runtime have a [Conversation] of the protocol.
-///
-/// @param encoder gives the bytes of a message
-/// @param decoder the message that some bytes are
+/// Adapts a protocol's [Conversation] to the runtime's byte-oriented [ClientSession].
 public record ConversationSession<M extends Message>(
         Conversation<M> conversation, Function<M, byte[]> encoder, Decoder<M> decoder)
         implements ClientSession {
 
-    /// Reads messages.
+    /// Decodes a protocol message from bytes.
     @FunctionalInterface
     public interface Decoder<M> {
         M decode(byte[] message) throws MalformedMessageException;

@@ -5,20 +5,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
-/// Casts and sums that throw an `ArithmeticException` where Java's own lose digits.
+/// Casts and sums that throw `ArithmeticException` on overflow.
 public final class Exact {
 
     private Exact() {}
 
-    /// The fraction is cut off, as a cast does.
+    /// Truncates toward zero, like a cast.
     public static int toInt(double value) {
         return Math.toIntExact(toLong(value));
     }
 
-    /// The fraction is cut off, as a cast does.
+    /// Truncates toward zero, like a cast.
     public static long toLong(double value) {
         if (!(value >= -0x1p63 && value < 0x1p63)) {
-            throw new ArithmeticException("long overflow: value=" + value);
+            throw new ArithmeticException("long overflow: " + value);
         }
         return (long) value;
     }
@@ -84,7 +84,7 @@ public final class Exact {
 
     private static long within(long value, long least, long most, String type) {
         if (value < least || value > most) {
-            throw new ArithmeticException(type + " overflow: value=" + value);
+            throw new ArithmeticException(type + " overflow: " + value);
         }
         return value;
     }

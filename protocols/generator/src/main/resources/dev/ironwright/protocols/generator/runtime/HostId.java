@@ -1,7 +1,7 @@
-/// The name of a host: its role and its place in the role, printed `acceptor2`.
+/// Identifies a host by role and index, as in `acceptor2`.
 ///
-/// @param role the name of the host's class with a small first letter
-/// @param index the host's place in its role, from 0
+/// @param role the name of the host's class, starting with a lowercase letter
+/// @param index the zero-based index within the role
 public record HostId(String role, int index) implements Comparable<HostId> {
 
     @Override

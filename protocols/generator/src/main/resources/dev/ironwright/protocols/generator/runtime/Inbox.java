@@ -5,9 +5,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The packets of type `M` that a host was ever sent, each once.
-///
-/// @param host the host they were sent to
+/// All distinct packets with messages of type `M` that a host has received.
 public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         implements Iterable<Packet<M>> {
 
@@ -15,7 +13,7 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         packets = List.copyOf(packets);
     }
 
-    /// The packets with a message like this.
+    /// Returns the packets whose message matches the predicate.
     public Inbox<M> where(Predicate<? super M> like) {
         return new Inbox<>(
                 host, packets.stream().filter(packet -> like.test(packet.message())).toList());
@@ -42,7 +40,7 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         return packets.isEmpty();
     }
 
-    /// The hosts that sent a message like this: what a quorum is counted by.
+    /// Returns the senders of matching messages, for example to count a quorum.
     public Set<HostId> sources(Predicate<? super M> like) {
         var sources = new TreeSet<HostId>();
         for (var packet : packets) {

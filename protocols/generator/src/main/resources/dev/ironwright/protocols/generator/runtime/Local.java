@@ -1,8 +1,8 @@
 import java.util.List;
 
-/// What a host knows without being told: who it is and who else there is.
+/// A host's own identity and the cluster membership.
 ///
-/// @param hosts all hosts, role by role
+/// @param hosts all hosts, grouped by role
 public record Local(HostId self, List<HostId> hosts) {
 
     public Local {
@@ -15,7 +15,7 @@ public record Local(HostId self, List<HostId> hosts) {
         return hosts(Character.toLowerCase(simple.charAt(0)) + simple.substring(1));
     }
 
-    /// Where there is one role only, these are all hosts: nothing is copied for each step.
+    /// Avoids a copy when all hosts have the same role.
     private List<HostId> hosts(String role) {
         for (var host : hosts) {
             if (!host.role().equals(role)) {
@@ -30,22 +30,22 @@ public record Local(HostId self, List<HostId> hosts) {
         return hosts(role).getFirst();
     }
 
-    /// The hosts of the own role.
+    /// Returns the hosts that have this host's role.
     public List<HostId> role() {
         return hosts(self.role());
     }
 
-    /// The own place in the own role, from 0.
+    /// Returns this host's zero-based index within its role.
     public int index() {
         return self.index();
     }
 
-    /// The other hosts of the own role.
+    /// Returns the other hosts that have this host's role.
     public List<HostId> peers() {
         return role().stream().filter(host -> !host.equals(self)).toList();
     }
 
-    /// The neighbour on the ring of the own role; the last one's neighbour is the first.
+    /// Returns the next host of the same role, wrapping around after the last.
     public HostId next() {
         return role().get((index() + 1) % role().size());
     }

@@ -1,4 +1,4 @@
-/// Bytes that are no message; the text says what is wrong and where.
+/// Thrown when bytes are not a valid encoding of a message.
 public final class MalformedMessageException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -1,2 +1,2 @@
-/// Marks what travels in packets.
+/// Marker interface for the messages that hosts exchange.
 public interface Message {}

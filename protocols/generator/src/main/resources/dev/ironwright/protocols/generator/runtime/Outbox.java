@@ -1,8 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects what one host sends. Nothing leaves before the method that sends it has returned, so a
-/// host can be written to disk first when it must remember what it has promised.
+/// Buffers a host's outgoing packets, so that its state can be persisted before they are sent.
 public final class Outbox {
 
     private final HostId source;
@@ -22,22 +21,22 @@ public final class Outbox {
         to.forEach(host -> send(host, message));
     }
 
-    /// How many packets wait to be taken out.
+    /// Returns the number of buffered packets.
     public int size() {
         return packets.size();
     }
 
-    /// What was sent after the first `size` packets.
+    /// Returns the packets after the first `size`.
     public List<Packet<Message>> since(int size) {
         return List.copyOf(packets.subList(size, packets.size()));
     }
 
-    /// Takes back what was sent after the first `size` packets.
+    /// Discards the packets after the first `size`.
     public void cut(int size) {
         packets.subList(size, packets.size()).clear();
     }
 
-    /// Takes out what was sent since the last call, in the order sent.
+    /// Removes and returns all buffered packets, in send order.
     public List<Packet<Message>> drain() {
         var drained = List.copyOf(packets);
         packets.clear();

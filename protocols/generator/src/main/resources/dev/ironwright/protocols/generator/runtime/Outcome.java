@@ -2,25 +2,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What a step answers, as a value: where a host's method only does what the answer says.
+/// The result of evaluating a model action, which the host then applies to its fields.
 ///
-/// @param <S> the state of the host
+/// @param <S> the host's state type
 public sealed interface Outcome<S> {
 
-    /// Nothing happens, for this reason.
+    /// The action is disabled for the given reason.
     record Skip<S>(String reason) implements Outcome<S> {}
 
-    /// Nothing changes, but a received packet is used up.
+    /// The state is unchanged, but the received packet, if any, is consumed.
     record Stay<S>() implements Outcome<S> {}
 
-    /// A next state, and what is sent, in order.
+    /// A transition to a new state, with the messages to send in order.
     record Move<S>(S next, List<Send> sent) implements Outcome<S> {
 
         public Move {
             sent = List.copyOf(sent);
         }
 
-        /// A move in the words of the model, where there may be shared variables.
+        /// Mirrors the model's constructor. Ignores `shared`.
         public Move(S next, List<Send> sent, Optional<Object> shared) {
             this(next, sent);
         }
@@ -42,7 +42,7 @@ public sealed interface Outcome<S> {
             return new Move<>(next, all);
         }
 
-        /// Also sends all of these, in order: cheaper than one after the other.
+        /// Also sends these messages in order. Faster than repeated calls to `send`.
         public Move<S> sendAll(List<Send> messages) {
             if (sent.isEmpty()) {
                 return new Move<>(next, messages);
@@ -53,7 +53,7 @@ public sealed interface Outcome<S> {
         }
     }
 
-    /// Any one of these.
+    /// A nondeterministic choice between transitions.
     record OneOf<S>(List<Move<S>> moves) implements Outcome<S> {
 
         public OneOf {
@@ -61,7 +61,7 @@ public sealed interface Outcome<S> {
         }
     }
 
-    /// A message and where it goes.
+    /// An outgoing message and its destination.
     record Send(HostId to, Message message) {}
 
     static <S> Outcome<S> skip(String reason) {

@@ -1,7 +1,5 @@
-/// A message on its way.
-///
-/// @param source who sent it; whoever receives packets must see to it that this is true
-/// @param destination whom it was sent to
+/// A message with its source and destination. The transport must ensure that the source is
+/// authentic.
 public record Packet<M extends Message>(HostId source, HostId destination, M message) {
 
     @Override

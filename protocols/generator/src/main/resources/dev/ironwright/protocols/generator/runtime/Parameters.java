@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Parameters of a protocol as texts; a list is `3,1,2`.
+/// Parses protocol parameters from strings. Lists are comma-separated, as in `3,1,2`.
 public record Parameters(Map<String, String> texts) {
 
-    /// From texts such as `replicas=3`.
+    /// Parses settings such as `replicas=3`.
     public static Parameters of(String... settings) {
         var texts = new LinkedHashMap<String, String>();
         for (var setting : settings) {
@@ -19,15 +19,15 @@ public record Parameters(Map<String, String> texts) {
         return new Parameters(texts);
     }
 
-    /// These parameters, with other values for some.
+    /// Returns a copy with the given values overridden.
     ///
-    /// @throws IllegalArgumentException when there is none of a name
+    /// @throws IllegalArgumentException if a name is unknown
     public Parameters with(Map<String, String> given) {
         var all = new LinkedHashMap<>(texts);
         given.forEach((name, value) -> {
             if (all.replace(name, value) == null) {
                 throw new IllegalArgumentException(
-                        "no such parameter: wanted=%s available=%s"
+                        "unknown parameter '%s'; use one of %s"
                                 .formatted(name, texts.keySet()));
             }
         });
@@ -44,7 +44,7 @@ public record Parameters(Map<String, String> texts) {
             return reader.apply(texts.getOrDefault(name, "").strip());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "parameter is not readable: %s=%s %s"
+                    "invalid parameter %s=%s; %s"
                             .formatted(name, texts.get(name), e.getMessage()),
                     e);
         }
@@ -61,12 +61,12 @@ public record Parameters(Map<String, String> texts) {
                                 .toList());
     }
 
-    /// Reads a whole number between these, both included.
+    /// Returns a parser for integers in the inclusive range.
     public static Function<String, Integer> int32(int min, int max) {
         return text -> Math.toIntExact(int64(min, max).apply(text));
     }
 
-    /// Reads a whole number between these, both included.
+    /// Returns a parser for integers in the inclusive range.
     public static Function<String, Long> int64(long min, long max) {
         return text -> {
             try {
@@ -75,15 +75,15 @@ public record Parameters(Map<String, String> texts) {
                     return value;
                 }
             } catch (NumberFormatException _) {
-                // Said as for any other value that is not allowed.
+                // Reported below, like a value that is out of range.
             }
-            throw new IllegalArgumentException("allowed=%d..%d".formatted(min, max));
+            throw new IllegalArgumentException("use an integer from %d to %d".formatted(min, max));
         };
     }
 
     public static boolean bool(String text) {
         if (!text.equals("true") && !text.equals("false")) {
-            throw new IllegalArgumentException("wanted=true or false");
+            throw new IllegalArgumentException("use true or false");
         }
         return text.equals("true");
     }
@@ -97,7 +97,7 @@ public record Parameters(Map<String, String> texts) {
         return ByteStrings.encode(text);
     }
 
-    /// Reads the name of a constant.
+    /// Returns a case-insensitive parser for enum constants.
     public static <E extends Enum<E>> Function<String, E> constant(Class<E> type) {
         return text ->
                 Arrays.stream(type.getEnumConstants())
@@ -105,6 +105,6 @@ public record Parameters(Map<String, String> texts) {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "wanted=" + Arrays.toString(type.getEnumConstants())));
+                                        "use one of " + Arrays.toString(type.getEnumConstants())));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The packets that a host was ever sent, of those types that its actions look back on.
+/// Stores a host's received packets for the actions that read an [Inbox].
 public final class Received<M extends Message> {
 
     private final HostId host;
@@ -18,13 +18,13 @@ public final class Received<M extends Message> {
         this.host = host;
     }
 
-    /// The same packets again, as they were kept.
+    /// Restores the packets from a snapshot.
     public Received(HostId host, Kept<M> kept) {
         this.host = host;
         kept.packets().forEach(this::add);
     }
 
-    /// All packets at some time; the later ones are put before, so that this never changes.
+    /// An immutable snapshot of the received packets, as a linked list with the newest first.
     public static final class Kept<M extends Message> {
         private final Kept<M> before;
         private final Packet<M> packet;

@@ -1,8 +1,8 @@
 import java.util.List;
 
-/// A step as the model says it, which answers with an [Outcome] and changes nothing by itself.
+/// An action copied from the model. It returns an [Outcome] and has no side effects.
 ///
-/// @param <S> the state of the host
+/// @param <S> the host's state type
 public interface Rule<S> {
 
     default Outcome<S> skip(String reason) {

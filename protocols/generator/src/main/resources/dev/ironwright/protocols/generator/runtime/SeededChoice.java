@@ -1,4 +1,4 @@
-/// Chooses as if at random, and in the same way again when it goes on from the same seed.
+/// A pseudorandom [Choice] whose seed can be saved and restored for deterministic replay.
 public final class SeededChoice implements Choice {
 
     private static final long FACTOR = 6364136223846793005L;
@@ -10,12 +10,10 @@ public final class SeededChoice implements Choice {
         this.seed = seed;
     }
 
-    /// From where it goes on.
     public long seed() {
         return seed;
     }
 
-    /// Goes on from there.
     public void seed(long next) {
         seed = next;
     }

@@ -1,10 +1,10 @@
-/// What became of an action that a host was asked to take.
+/// The result of calling a host's action method: taken or skipped.
 public sealed interface Step {
 
-    /// It was taken: a packet that was received has been used up.
+    /// The action ran and consumed its packet, if any.
     record Taken() implements Step {}
 
-    /// Nothing has changed, for this reason; a packet may be tried again later.
+    /// The action was disabled and changed nothing. Its packet may be delivered again later.
     record Skipped(String reason) implements Step {}
 
     static Step taken() {
@@ -15,7 +15,6 @@ public sealed interface Step {
         return new Skipped(reason);
     }
 
-    /// True when something may have changed.
     default boolean wasTaken() {
         return this instanceof Taken;
     }

@@ -2,10 +2,10 @@ package protocol;
 
 import dev.ironwright.protocols.*;
 
-/// A ticket goes round a ring of hosts. Whoever holds it may enter.
+/// Token-ring mutual exclusion: only the host that holds the ticket may enter.
 public final class Ticket implements Protocol<Ticket.Bounds> {
 
-    /// How far to explore.
+    /// The size of the model to check.
     public record Bounds(@Default("3") @Range(min = 1, max = 9) int hosts) {}
 
     record Host(boolean holds) {}
@@ -28,7 +28,7 @@ public final class Ticket implements Protocol<Ticket.Bounds> {
         }
     }
 
-    /// The neighbour takes it.
+    /// A host receives the ticket.
     record Take() implements Receive<Host, Pass> {
         @Override
         public Outcome<Host> step(Host self, Packet<Pass> in, Local at) {

@@ -8,24 +8,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Acceptors agree on one value, whoever is slow and whatever gets lost: Lamport's Paxos.
+/// Lamport's single-decree Paxos: acceptors agree on one value despite message delay and loss.
 ///
-/// Each proposer leads one ballot and wants a value of its own. It proposes that value only if no
-/// acceptor of a majority has voted before; else it proposes what the newest of their votes was for.
+/// Each proposer leads one ballot. It proposes the value of the newest vote reported by a
+/// majority of acceptors, or its own value if none of them has voted.
 public final class Paxos implements Protocol<Paxos.Bounds> {
 
-    /// How far to explore.
+    /// The size of the model to check.
     public record Bounds(
             @Default("2") @Range(min = 1, max = 4) int proposers,
             @Default("3") @Range(min = 1, max = 7) int acceptors) {}
 
     record Vote(int ballot, int value) {}
 
-    /// @param promised the acceptors whose promise it has heard
-    /// @param newest the newest vote that these promises told
+    /// A proposer's state.
+    ///
+    /// @param promised the acceptors whose promises it has received
+    /// @param newest the newest vote reported in those promises
     record Proposer(Set<HostId> promised, Optional<Vote> newest, boolean proposed) {}
 
-    /// @param promised it takes part in no ballot before this one
+    /// An acceptor's state.
+    ///
+    /// @param promised the ballot below which it rejects all requests
     record Acceptor(int promised, Optional<Vote> vote) {}
 
     /// Phase 1a: "Promise to take part in no ballot before this one."
@@ -55,7 +59,7 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
                 .symmetric(Acceptor.class);
     }
 
-    /// A proposer asks for promises, again and again.
+    /// A proposer broadcasts, or rebroadcasts, its prepare request.
     record Ask() implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
@@ -63,7 +67,7 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
         }
     }
 
-    /// An acceptor promises, unless it has promised as much or more.
+    /// An acceptor promises a ballot that is higher than any it has promised.
     record GivePromise() implements Receive<Acceptor, Prepare> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<Prepare> in, Local at) {
@@ -73,7 +77,7 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
         }
     }
 
-    /// A proposer hears a promise.
+    /// A proposer records an acceptor's promise.
     record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
@@ -122,7 +126,8 @@ public final class Paxos implements Protocol<Paxos.Bounds> {
         }
     }
 
-    /// A value is chosen: without this goal a protocol that does nothing would hold, too.
+    /// Some execution chooses a value. Without this goal, a protocol that does nothing would
+    /// pass.
     record ValueIsChosen(Packets<Accepted> votes, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {

@@ -4,15 +4,16 @@ import dev.ironwright.protocols.*;
 
 import java.util.Optional;
 
-/// Workers count in shared memory, each once, and nothing that they count is lost.
-///
-/// A worker reads the count, and writes one more only where nobody else has written meanwhile.
+/// Each worker increments a shared counter once, using compare-and-set so that no update is
+/// lost.
 public final class Tally implements Protocol<Tally.Bounds> {
 
-    /// How far to explore.
+    /// The size of the model to check.
     public record Bounds(@Default("3") @Range(min = 1, max = 6) int workers) {}
 
-    /// @param read the count that it has read and not yet written back
+    /// A worker's local state.
+    ///
+    /// @param read the counter value that the worker has read but not yet incremented
     record Worker(Optional<Integer> read, boolean done) {}
 
     record Memory(int count) {}
@@ -37,7 +38,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         }
     }
 
-    /// It writes one more.
+    /// A worker increments the counter if it is unchanged since the read.
     record Write() implements HostSharedAction<Worker, Memory> {
         @Override
         public Outcome<Worker> step(Worker self, Memory memory, Local at) {
@@ -48,7 +49,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         }
     }
 
-    /// It reads again where somebody else was faster.
+    /// A worker rereads the counter after another worker has changed it.
     record ReadAgain() implements HostSharedAction<Worker, Memory> {
         @Override
         public Outcome<Worker> step(Worker self, Memory memory, Local at) {
@@ -58,7 +59,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         }
     }
 
-    /// The count is the number of workers that have counted.
+    /// The counter equals the number of finished workers.
     record NothingIsLost(Hosts<Worker> workers, Memory memory) implements Invariant {
         @Override
         public boolean holds() {
@@ -66,7 +67,7 @@ public final class Tally implements Protocol<Tally.Bounds> {
         }
     }
 
-    /// All have counted: a good end, no deadlock.
+    /// All workers have finished. This is normal termination, not a deadlock.
     record AllDone(Hosts<Worker> workers) implements Final {
         @Override
         public boolean holds() {
