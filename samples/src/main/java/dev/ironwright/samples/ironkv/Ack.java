@@ -1,6 +1,6 @@
 package dev.ironwright.samples.ironkv;
 
-/// "I have everything from you up to this number."
+/// A cumulative acknowledgement of all messages up to a sequence number.
 public record Ack(int seqno) implements Frame {
 
     /// The number with which a client's session ends. No packet from that client follows it.

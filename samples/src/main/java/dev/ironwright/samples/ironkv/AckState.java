@@ -3,10 +3,10 @@ package dev.ironwright.samples.ironkv;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a sender knows of one destination.
+/// A sender's retransmission state for one destination.
 ///
-/// @param numPacketsAcked the destination has all messages up to this number
-/// @param unAcked those after it, in order: what is sent again and again
+/// @param numPacketsAcked the highest acknowledged sequence number
+/// @param unAcked the later messages, in order
 public record AckState(int numPacketsAcked, List<SingleMessage> unAcked) {
 
     static final AckState EMPTY = new AckState(0, List.of());

@@ -3,10 +3,10 @@ package dev.ironwright.samples.ironkv;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 
-/// The administrator moves ranges about. Hosts obey anybody who sends them a shard.
+/// The administrator, which moves key ranges between hosts. Hosts do not authenticate it.
 ///
-/// @param shards how many ranges it has moved
-/// @param forgeries how often it has pretended to be a host
+/// @param shards the number of moves it has requested
+/// @param forgeries the number of `Delegate` messages it has forged
 public record Administrator(int shards, int forgeries, SingleDelivery sd) {
 
     static final Administrator FIRST = new Administrator(0, 0, SingleDelivery.EMPTY);

@@ -2,7 +2,7 @@ package dev.ironwright.samples.ironkv;
 
 import java.util.Optional;
 
-/// An answer that a host has given: what the service has said.
+/// A reply as it appears in the service's specification.
 ///
-/// @param seqno the number under which the host sent it
+/// @param seqno the sequence number under which the host sent it
 public record AppReply(int seqno, int key, Optional<Integer> value) {}

@@ -2,18 +2,18 @@ package dev.ironwright.samples.ironkv;
 
 import java.util.Optional;
 
-/// A request that a host has executed: what the service has been asked to do.
+/// An executed request as it appears in the service's specification.
 public sealed interface AppRequest {
 
-    /// The number under which it came.
+    /// Returns the request's sequence number.
     int seqno();
 
-    /// The key it is about.
+    /// Returns the key that is read or written.
     int key();
 
-    /// Asks for a value.
+    /// A read of one key.
     record AppGet(int seqno, int key) implements AppRequest {}
 
-    /// Gives the key a value, or none.
+    /// A write of one key. An empty value deletes it.
     record AppSet(int seqno, int key, Optional<Integer> value) implements AppRequest {}
 }

@@ -15,28 +15,26 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// How far to explore: who there is, what they may ask for, and IronFleet's parameters.
+/// The size and parameters of the IronKV model. Zero or false disables a feature, so that the
+/// others can be explored more deeply.
 ///
-/// What is set to zero, or to false, does not happen, so that the rest can be explored further.
-///
-/// @param gets how many values each client asks for
-/// @param sets how many values each client writes
-/// @param redirects how many redirects each client follows
-/// @param shards how often the administrator moves a range
-/// @param forgeries how often the administrator pretends to be a host that delegates
-/// @param careless whether the administrator also names hosts that are none, and empty ranges
-/// @param ignores whether a host may drop a request, as IronFleet allows it
-/// @param acks whether acknowledgements reach the hosts; they may all be lost
-/// @param resendEvery after how many rounds a host sends again what is not acknowledged
-/// @param maxSeqno the last number that a host gives to a message for one destination
-/// @param maxDelegations how many changes of its delegation map a host has room for
-/// @param maxHashtableSize a range with so many values is too large to be delegated
-/// @param remembersRequests whether a host notes what it has executed, which only claims look at
-/// @param remembersDeliveries whether the ghost notes deliveries, for goals about repeated ones
-/// @param recordsHistory whether the ghost notes what clients ask and hear, for linearizability
-/// @param lossy whether packets are lost and must be sent again, by hosts that never stop; else the
-///     network keeps everything
-/// @param underWay how many packets may be on their way to a host when they can be lost
+/// @param gets the number of reads per client
+/// @param sets the number of writes per client
+/// @param redirects the number of redirects that each client follows
+/// @param shards the number of range moves that the administrator requests
+/// @param forgeries the number of `Delegate` messages that the administrator forges
+/// @param careless whether the administrator also names unknown hosts and empty ranges
+/// @param ignores whether a host may drop a request, as IronFleet allows
+/// @param acks whether acknowledgements reach the hosts
+/// @param resendEvery the number of scheduler rounds between retransmissions
+/// @param maxSeqno the highest sequence number per destination
+/// @param maxDelegations the limit on changes to a host's delegation map
+/// @param maxHashtableSize a range with this many values is too large to delegate
+/// @param remembersRequests whether hosts record executed requests, which only claims read
+/// @param remembersDeliveries whether to record deliveries, for the goals about duplicates
+/// @param recordsHistory whether to record the client history and check linearizability
+/// @param lossy whether to check liveness on a lossy network instead of a duplicating one
+/// @param underWay the maximum number of packets in flight to a host on a lossy network
 public record Bounds(
         @Default("2") @Range(min = 1, max = 5) int hosts,
         @Default("1") @Range(min = 0, max = 3) int clients,
@@ -119,12 +117,12 @@ public record Bounds(
         return hosts > 1 && shards > maxSeqno;
     }
 
-    /// Whether what was sent can be looked up in the network for ever.
+    /// Returns whether the network retains every packet ever sent.
     boolean keepsPackets() {
         return !lossy;
     }
 
-    /// What hosts can send each other when clients write nothing.
+    /// Returns the possible `Delegate` messages when the table is empty.
     public List<KvMessage.Delegate> delegates() {
         return ranges().stream()
                 .map(range -> new KvMessage.Delegate(range, Hashtable.EMPTY))
@@ -141,7 +139,8 @@ public record Bounds(
         return IntStream.range(0, hosts).mapToObj(index -> new HostId("host", index)).toList();
     }
 
-    /// Who is named in a shard: servers, and a stranger when the administrator is careless.
+    /// Returns the possible recipients of a range, including an invalid one if `careless` is
+    /// set.
     public List<HostId> recipients() {
         var stranger = new HostId("administrator", 0);
         return careless
@@ -154,7 +153,7 @@ public record Bounds(
         return gets + sets + redirects;
     }
 
-    /// What a key can be set to: nothing, or a value.
+    /// Returns the values that a client can write; empty deletes the key.
     public List<Optional<Integer>> settings() {
         return Stream.concat(
                         Stream.of(Optional.<Integer>empty()), values.stream().map(Optional::of))

@@ -7,15 +7,13 @@ import dev.ironwright.samples.ironkv.KvMessage.Redirect;
 
 import java.util.Optional;
 
-/// A client asks one thing after the other, and goes where it is redirected to.
+/// A client that sends one request at a time and follows redirects. It waits for replies and
+/// ignores acknowledgements.
 ///
-/// Hosts have to live with whatever clients do; this one is well-behaved. Of what it has sent
-/// it waits for the answer, so it takes no notice of acknowledgements.
-///
-/// @param gets how many values it has asked for
-/// @param sets how many values it has written
-/// @param redirects how many redirects it has followed
-/// @param waiting what it waits to be answered
+/// @param gets the number of reads issued
+/// @param sets the number of writes issued
+/// @param redirects the number of redirects followed
+/// @param waiting the pending request
 public record Client(
         int gets, int sets, int redirects, Optional<KvMessage> waiting, SingleDelivery sd) {
 

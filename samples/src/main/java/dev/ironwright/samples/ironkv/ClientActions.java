@@ -16,10 +16,10 @@ import dev.ironwright.samples.ironkv.KvMessage.Shard;
 
 import java.util.Optional;
 
-/// What comes from outside: clients with their requests, and the administrator.
+/// The actions of IronKV's clients and its administrator.
 interface ClientActions {
 
-    /// A client asks some host for the value of a key.
+    /// A client sends a read request to any host.
     record RequestGet(int key, HostId host, Bounds bounds) implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
@@ -35,7 +35,7 @@ interface ClientActions {
         }
     }
 
-    /// A client tells some host to give a key this value.
+    /// A client sends a write request to any host.
     record RequestSet(int key, @In("settings") Optional<Integer> value, HostId host, Bounds bounds)
             implements HostAction<Client> {
         @Override
@@ -52,7 +52,7 @@ interface ClientActions {
         }
     }
 
-    /// A client takes its answer, or goes to the host that it is told.
+    /// A client receives a reply or follows a redirect.
     record ReceiveAnswer(Bounds bounds) implements Receive<Client, Frame> {
         @Override
         public Outcome<Client> step(Client self, Packet<Frame> in, Local at) {
@@ -76,7 +76,7 @@ interface ClientActions {
         }
     }
 
-    /// The administrator tells some host, whoever that is, to hand a range to another.
+    /// The administrator requests that a host transfer a key range to another.
     record MoveRange(KeyRange range, @In("recipients") HostId recipient, HostId host, Bounds bounds)
             implements HostAction<Administrator> {
         @Override
@@ -87,7 +87,7 @@ interface ClientActions {
         }
     }
 
-    /// The administrator sends a host what only hosts may send.
+    /// The administrator forges a `Delegate` message, which only hosts may send.
     record Forge(KeyRange range, HostId host, Bounds bounds) implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {

@@ -12,10 +12,10 @@ import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 
 import java.util.Comparator;
 
-/// Who owns which key, and what is stored where. The names are IronFleet's.
+/// Invariants on key ownership and storage, named as in IronFleet.
 interface DelegationInvariants {
 
-    /// Each key is claimed by one delegate in flight and no host, or by one host and no delegate.
+    /// Each key belongs to exactly one host or one `Delegate` message in flight.
     @When("keepsPackets")
     record EachKeyClaimedInExactlyOnePlace(int key, Hosts<Host> hosts, Packets<SingleMessage> sent)
             implements Invariant {
@@ -40,7 +40,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// No host believes that a key belongs to somebody who is no host.
+    /// Delegation maps assign keys only to known hosts.
     record AllDelegationsToKnownHosts(At<Host> host, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
@@ -49,7 +49,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// A host stores values of keys that it claims, and of no others.
+    /// A host stores values only for keys that it owns.
     record HostsStoreOnlyOwnedKeys(At<Host> host, int key) implements Invariant {
         @Override
         public boolean holds() {
@@ -57,7 +57,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// What a host stores are values; a key without one is not in its table.
+    /// A host's table has no placeholder entries for deleted keys.
     record NoHostsStoreEmptyValues(At<Host> host, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
@@ -65,7 +65,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// What is stored in a delegate are values, too.
+    /// A `Delegate` message has no placeholder entries for deleted keys.
     record DelegationMessagesCarryNoEmptyValues(Packet<SingleMessage> packet, Bounds bounds)
             implements Invariant {
         @Override
@@ -75,7 +75,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// A delegate carries values of keys in its range, and of no others.
+    /// A `Delegate` message contains only keys within its range.
     record DelegationMessagesCarryOnlyClaimedKeys(Packet<SingleMessage> packet)
             implements Invariant {
         @Override
@@ -85,7 +85,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// A delegate is not too large for one packet.
+    /// A `Delegate` message fits in one packet.
     record DelegateFitsPacket(Packet<SingleMessage> packet, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
@@ -95,7 +95,7 @@ interface DelegationInvariants {
         }
     }
 
-    /// A host's delegation map changes no more often than there is room for.
+    /// The number of changes to a host's delegation map stays within `maxDelegations`.
     record DelegationsWithinLimit(At<Host> host, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {

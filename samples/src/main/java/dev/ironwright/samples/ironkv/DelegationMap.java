@@ -7,16 +7,14 @@ import dev.ironwright.samples.ironkv.KeyPlus.KeyZero;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which host owns which key: a host's view of the whole order of keys.
+/// A host's mapping from key ranges to their owners. As in IronFleet, ranges are stored by
+/// their lower bounds. Adjacent ranges with the same owner are merged, so the form is
+/// canonical.
 ///
-/// Kept as IronFleet's implementation keeps it, by the low ends of ranges. It is always
-/// defragmented, so that equal maps are equal values.
-///
-/// @param lows each entry owns the keys from its low end up to the next entry's; the first starts at
-///     zero, so every key has an owner
+/// @param lows the ranges in ascending order; the first starts below all keys
 public record DelegationMap(List<Low> lows) {
 
-    /// The keys from here up to the next entry belong to this host.
+    /// Assigns the keys from `klo` up to the next entry's lower bound to a host.
     public record Low(KeyPlus klo, HostId host) {
         @Override
         public String toString() {

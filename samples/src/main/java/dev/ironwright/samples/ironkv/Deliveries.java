@@ -13,11 +13,11 @@ import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 import java.util.Collection;
 import java.util.List;
 
-/// Which delegates and acknowledgements hosts were given, which of them again, and what hosts have
-/// sent again.
+/// Ghost state that records first deliveries, duplicates, retransmissions and the client
+/// history.
 ///
-/// @param remembers whether it takes notes of deliveries at all: they multiply the states
-/// @param history what clients have asked and heard; without lanes when no notes are taken of it
+/// @param remembers whether to record deliveries, which enlarges the state space
+/// @param history the clients' invocations and responses; empty unless enabled
 public record Deliveries(
         boolean remembers,
         ImmutableSet<Packet<?>> once,

@@ -11,10 +11,11 @@ import dev.ironwright.protocols.When;
 
 import java.util.stream.IntStream;
 
-/// What hosts send each other arrives once and in order. Most names are IronFleet's.
+/// Invariants for exactly-once, in-order delivery between hosts. Most names are IronFleet's.
 interface DeliveryInvariants {
 
-    /// What is not acknowledged is numbered without gaps, from what is, and is for this destination.
+    /// A destination's unacknowledged messages are addressed to it and numbered consecutively
+    /// after the last acknowledged one.
     record AckListsInv(At<Host> host, HostId destination) implements Invariant {
         @Override
         public boolean holds() {
@@ -28,7 +29,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// What is not acknowledged was sent: sending it again adds nothing to the network.
+    /// Every unacknowledged message is already in the network.
     @When("keepsPackets")
     record UnAckedListInNetwork(At<Host> host, Packets<SingleMessage> sent) implements Invariant {
         @Override
@@ -39,7 +40,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// The message that a host has taken was sent, and to this host.
+    /// A host's buffered packet was actually sent to that host.
     @When("keepsPackets")
     record BufferedPacketsInv(At<Host> host, Packets<SingleMessage> sent) implements Invariant {
         @Override
@@ -52,7 +53,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// A message goes to the host that it is for.
+    /// A message's `dst` field matches its packet's destination.
     record DestinationsConsistent(Packet<SingleMessage> packet) implements Invariant {
         @Override
         public boolean holds() {
@@ -60,7 +61,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// A host gives no number to two messages for one destination.
+    /// Sequence numbers are unique for each sender and destination.
     record PacketsHaveSenderUniqueSeqnos(Packet<SingleMessage> one, Packet<SingleMessage> other)
             implements Invariant {
         @Override
@@ -72,7 +73,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// No message has a number that its sender has not come to.
+    /// No message has a sequence number that its sender has not yet assigned.
     record NoPacketContainsUnsentSeqno(
             Packet<SingleMessage> packet, At<Host> sender, Packets<Ack> acks) implements Invariant {
         @Override
@@ -84,7 +85,8 @@ interface DeliveryInvariants {
         }
     }
 
-    /// No host has a tombstone for a message that was not yet sent.
+    /// A receiver's highest delivered sequence number never exceeds the sender's highest
+    /// assigned one.
     record ReceiverHasCanceledNoUnsentSeqnos(At<Host> sender, At<Host> receiver)
             implements Invariant {
         @Override
@@ -94,7 +96,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// Whoever acknowledges a message has taken it and all before it.
+    /// A host acknowledges a message only after receiving it and all earlier ones.
     record AcksOnlyWhatWasReceived(Packet<Ack> ack, At<Host> receiver, Packets<Ack> acks)
             implements Invariant {
         @Override
@@ -105,7 +107,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// A message that its destination has not taken is kept by its sender, to be sent again.
+    /// A sender retains every message that its destination has not received.
     record UnreceivedIsKept(Packet<SingleMessage> packet, At<Host> sender, At<Host> receiver)
             implements Invariant {
         @Override
@@ -117,7 +119,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// A host takes the messages of each source one by one: the next number, and never another.
+    /// A host accepts each source's messages exactly once, in sequence number order.
     record DeliveredOnceAndInOrder(Change<Host> host, HostId source) implements StepInvariant {
         @Override
         public boolean holds() {

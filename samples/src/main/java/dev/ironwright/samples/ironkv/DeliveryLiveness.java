@@ -13,11 +13,11 @@ import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 
 import java.util.List;
 
-/// What hosts send each other arrives at last, although packets are lost: IronFleet's liveness of the
-/// sender. It needs no timing, only that hosts go on and that what is sent often enough arrives.
+/// IronFleet's liveness property for reliable delivery over a lossy network. It assumes fair
+/// scheduling and fair delivery, but no timing.
 interface DeliveryLiveness {
 
-    /// What a host has sent another is acknowledged.
+    /// Every message between hosts is eventually acknowledged.
     @When("lossy")
     record EveryMessageIsAcknowledged(At<Host> sender, At<Host> receiver, @In("seqnos") int seqno)
             implements LeadsTo {
@@ -32,8 +32,8 @@ interface DeliveryLiveness {
         }
     }
 
-    /// The message that a host waits for next is taken and acknowledged, and why: its sender sends
-    /// it again and again until then.
+    /// A two-step liveness argument: retransmission eventually delivers the next expected
+    /// message, and then its acknowledgement.
     @When("lossy")
     record NextMessageIsAcknowledged(
             At<Host> sender,
@@ -59,7 +59,7 @@ interface DeliveryLiveness {
         }
     }
 
-    /// There is room for so many packets on their way to a host.
+    /// Bounds the number of packets in flight to each host.
     @When("lossy")
     record FewAreUnderWay(Inbox<Frame> packets, Bounds bounds) implements Constraint {
         @Override

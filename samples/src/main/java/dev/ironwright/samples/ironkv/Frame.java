@@ -2,5 +2,5 @@ package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.Message;
 
-/// What travels: a numbered message, or the acknowledgement of some.
+/// An IronKV network message: either a numbered payload or an acknowledgement.
 public sealed interface Frame extends Message permits SingleMessage, Ack {}

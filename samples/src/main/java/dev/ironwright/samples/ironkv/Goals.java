@@ -9,7 +9,7 @@ import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 import dev.ironwright.samples.ironkv.KvMessage.Redirect;
 import dev.ironwright.samples.ironkv.KvMessage.Shard;
 
-/// What must be able to happen; a store that does nothing holds every invariant.
+/// Reachability goals that keep IronKV's invariants from holding vacuously.
 interface Goals {
 
     /// A range moves from one host to another, and from that one to a third or back.
@@ -30,7 +30,7 @@ interface Goals {
         }
     }
 
-    /// What a client has written moves along with its key.
+    /// A host other than the initial owner stores a value.
     @When("movesValues")
     record ValueMoves(At<Host> owner, int key) implements Reachable {
         @Override
@@ -39,7 +39,7 @@ interface Goals {
         }
     }
 
-    /// A range is owned by one host and another by another.
+    /// Two different hosts each own a key.
     @When("sharesKeys")
     record KeysAreShared(
             At<Host> one, At<Host> other, @In("keys") int key, @In("keys") int otherKey)
@@ -52,7 +52,7 @@ interface Goals {
         }
     }
 
-    /// A client asks the wrong host, is sent to another one, and gets its reply there.
+    /// A client follows a redirect and receives its reply.
     @When("redirectsClients")
     record RedirectedClientSucceeds(At<Client> client) implements Reachable {
         @Override
@@ -72,7 +72,7 @@ interface Goals {
         }
     }
 
-    /// A host has dropped a request: it has taken it, and there is no answer.
+    /// A host has received a request and dropped it without replying.
     @When("drops")
     record RequestIsIgnored(At<Host> host, At<Client> client) implements Reachable {
         @Override
@@ -83,7 +83,7 @@ interface Goals {
         }
     }
 
-    /// A delegate is delivered again, after the range has come and gone, and nothing happens.
+    /// A host ignores a duplicate `Delegate` message for a range that it no longer owns.
     @When("remembersDeliveries")
     record DuplicateDelegateIsHarmless(Deliveries deliveries, At<Host> host, int key)
             implements Reachable {
@@ -99,7 +99,7 @@ interface Goals {
         }
     }
 
-    /// One acknowledgement is for several messages: the one before it never came.
+    /// A cumulative acknowledgement covers a message whose own acknowledgement never arrived.
     @When("remembersDeliveries")
     record AckCoversSeveral(Deliveries deliveries, Packet<Ack> ack) implements Reachable {
         @Override
@@ -112,7 +112,7 @@ interface Goals {
         }
     }
 
-    /// A host has no room for another delegation, and stands still for ever.
+    /// A host reaches `maxDelegations` and blocks permanently.
     @When("runsOutOfDelegations")
     record HostIsFull(At<Host> host, Bounds bounds) implements Reachable {
         @Override
@@ -123,7 +123,7 @@ interface Goals {
         }
     }
 
-    /// A host has no number left for a delegate, so it counts a delegation that it has not made.
+    /// A host runs out of sequence numbers and counts a delegation that it could not send.
     @When("runsOutOfSeqnos")
     record SeqnosAreExhausted(At<Host> host, Bounds bounds) implements Reachable {
         @Override
@@ -137,7 +137,7 @@ interface Goals {
         }
     }
 
-    /// A host sends a delegate again for which it has seen no acknowledgement.
+    /// A host retransmits an unacknowledged `Delegate` message.
     @When("remembersDeliveries")
     record DelegateIsSentAgain(Deliveries deliveries) implements Reachable {
         @Override
@@ -149,7 +149,7 @@ interface Goals {
         }
     }
 
-    /// A host takes a delegate from somebody who is no host, and does not believe it.
+    /// A host ignores a `Delegate` message forged by the administrator.
     @When("forges")
     record ForgedDelegateIsIgnored(At<Host> host, Packet<SingleMessage> packet)
             implements Reachable {

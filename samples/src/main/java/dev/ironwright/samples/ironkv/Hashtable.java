@@ -91,17 +91,17 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
         return new Hashtable(others.plus(key, value.get()));
     }
 
-    /// What of this table is in the range.
+    /// Returns the entries inside the range.
     public Hashtable within(KeyRange range) {
         return filter(range::contains);
     }
 
-    /// What of this table is not in the range.
+    /// Returns the entries outside the range.
     public Hashtable without(KeyRange range) {
         return filter(key -> !range.contains(key));
     }
 
-    /// Both tables; where both have a value, the other's.
+    /// Merges two tables. The other table's values take precedence.
     public Hashtable plus(Hashtable other) {
         return new Hashtable(
                 PersistentMaps.copyOf(values).plusAll(other.values),

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// One hash table that answers requests, one after the other: what IronKV looks like from outside.
+/// The specification of IronKV: a single hash table that executes requests sequentially.
 public final class HashtableSpec implements Specification<HashtableSpec.Bounds> {
 
-    /// What may be asked.
+    /// The keys, values and sequence numbers that the specification explores.
     ///
-    /// @param lastSeqno requests and replies are numbered up to this
+    /// @param lastSeqno the highest sequence number of a request or reply
     public record Bounds(
             @Default("1,2") List<Integer> keys,
             @Default("1") List<Integer> values,
@@ -35,7 +35,7 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         }
     }
 
-    /// The table, and what was asked and answered so far.
+    /// The abstract hash table, with all executed requests and their replies.
     public record State(
             Hashtable ht, ImmutableSet<AppRequest> requests, ImmutableSet<AppReply> replies) {
 
@@ -53,7 +53,7 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         return new Setup().shared(new State(Hashtable.EMPTY, ImmutableSet.of(), ImmutableSet.of()));
     }
 
-    /// The reply to a get is what the table says.
+    /// Reads a key and replies with its value.
     public record Get(int key, @In("seqnos") int seqno, @In("seqnos") int replySeqno)
             implements SharedAction<State> {
         @Override
@@ -63,7 +63,7 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         }
     }
 
-    /// A set changes the table; its reply says what was written.
+    /// Writes a key and replies with the new value.
     public record Put(
             int key,
             @In("settings") Optional<Integer> value,

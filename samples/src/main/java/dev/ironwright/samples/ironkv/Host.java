@@ -8,15 +8,15 @@ import dev.ironwright.samples.ironkv.Scheduler.Turn;
 
 import java.util.Optional;
 
-/// A server: it stores the keys that it owns and knows, or once knew, who owns the others.
+/// The state of an IronKV server.
 ///
-/// @param delegationMap who owns which key, as far as this host knows
+/// @param delegationMap the owner of each key, possibly outdated for other hosts' keys
 /// @param h the values of the keys that it owns
-/// @param sd what it has sent and received, by number
-/// @param receivedPacket the message that it has taken and not yet processed
-/// @param numDelegations how often its delegation map has changed, from 1
-/// @param receivedRequests what it has executed; nothing that it does depends on it
-/// @param turn what the scheduler lets it do
+/// @param sd the reliable delivery state
+/// @param receivedPacket the packet that it has received but not yet processed
+/// @param numDelegations the number of changes to its delegation map, plus 1
+/// @param receivedRequests the executed requests, which only claims read
+/// @param turn the scheduler's state
 public record Host(
         DelegationMap delegationMap,
         Hashtable h,

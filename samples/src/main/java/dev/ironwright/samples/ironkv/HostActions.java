@@ -9,10 +9,11 @@ import dev.ironwright.samples.ironkv.Scheduler.Turn;
 
 import java.util.Optional;
 
-/// The three actions of a host.
+/// The actions of an IronKV host: receive, process and retransmit.
 interface HostActions {
 
-    /// A host takes a message that it has waited for, and says so; or an acknowledgement.
+    /// A host buffers and acknowledges the next expected message, or handles an
+    /// acknowledgement.
     record ReceivePacket(Bounds bounds) implements Receive<Host, Frame> {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
@@ -44,7 +45,7 @@ interface HostActions {
         }
     }
 
-    /// A host finds nothing to receive and goes on.
+    /// The round-robin scheduler's receive step finds no packet.
     record TimeoutReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
@@ -54,7 +55,7 @@ interface HostActions {
         }
     }
 
-    /// A host does what the message says that it has taken.
+    /// A host processes its buffered message.
     record ProcessReceivedPacket(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
@@ -72,7 +73,7 @@ interface HostActions {
         }
     }
 
-    /// A host counts its rounds, and every so often sends again what is not acknowledged.
+    /// A host retransmits its unacknowledged messages every `resendEvery` rounds.
     record NoReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {

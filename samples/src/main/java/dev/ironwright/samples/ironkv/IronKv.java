@@ -7,11 +7,11 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
 
-/// Hosts share the keys of one table, hand ranges of them to each other, and answer clients as one.
+/// A sharded key-value store whose hosts transfer key ranges to each other.
 ///
-/// This is IronFleet's IronKV. A key belongs to exactly one host, or is on its way between two; a
-/// request that comes to the wrong host is redirected. What hosts send is numbered, acknowledged and
-/// sent again until it has arrived, because the network may lose, repeat, delay and reorder packets.
+/// This is IronFleet's IronKV. Each key belongs to exactly one host or is in flight between
+/// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
+/// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService
 public final class IronKv
         implements Protocol<Bounds>,

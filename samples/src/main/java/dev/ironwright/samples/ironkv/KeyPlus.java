@@ -1,9 +1,9 @@
 package dev.ironwright.samples.ironkv;
 
-/// A key, or one of the two ends of their order: zero is below all keys, infinity above.
+/// A bound of a key range: a key, or a sentinel below or above all keys.
 public sealed interface KeyPlus extends Comparable<KeyPlus> {
 
-    /// Below every key.
+    /// The range bound below all keys.
     record KeyZero() implements KeyPlus {
         @Override
         public int rank() {
@@ -16,7 +16,7 @@ public sealed interface KeyPlus extends Comparable<KeyPlus> {
         }
     }
 
-    /// A key.
+    /// A range bound at a specific key.
     record Key(int rank) implements KeyPlus {
         @Override
         public String toString() {
@@ -24,7 +24,7 @@ public sealed interface KeyPlus extends Comparable<KeyPlus> {
         }
     }
 
-    /// Above every key.
+    /// The range bound above all keys.
     record KeyInf() implements KeyPlus {
         @Override
         public int rank() {
@@ -37,7 +37,7 @@ public sealed interface KeyPlus extends Comparable<KeyPlus> {
         }
     }
 
-    /// Where it stands in the order.
+    /// Returns the value by which bounds are ordered.
     int rank();
 
     @Override

@@ -3,7 +3,7 @@ package dev.ironwright.samples.ironkv;
 import dev.ironwright.samples.ironkv.KeyPlus.KeyInf;
 import dev.ironwright.samples.ironkv.KeyPlus.KeyZero;
 
-/// The keys from `klo` up to `khi`, which is not among them; the unit of delegation.
+/// The half-open key range `[klo, khi)`, which is the unit of delegation.
 public record KeyRange(KeyPlus klo, KeyPlus khi) {
 
     /// From one end to the other.

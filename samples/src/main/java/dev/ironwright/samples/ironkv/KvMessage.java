@@ -4,25 +4,25 @@ import dev.ironwright.protocols.HostId;
 
 import java.util.Optional;
 
-/// What hosts, clients and administrators tell each other, inside of a [SingleMessage].
+/// An application-level IronKV message, carried inside a [SingleMessage].
 public sealed interface KvMessage {
 
-    /// "What is the value of this key?"
+    /// Requests the value of a key.
     record GetRequest(int key) implements KvMessage {}
 
-    /// "Give this key this value", or none.
+    /// Requests a write of a key. An empty value deletes it.
     record SetRequest(int key, Optional<Integer> value) implements KvMessage {}
 
-    /// "This is the value that the key has": the one found by a get, or written by a set.
+    /// Returns the value that a get read or a set wrote.
     record Reply(int key, Optional<Integer> value) implements KvMessage {}
 
-    /// "That key is not mine; ask this host."
+    /// Redirects a client to the presumed owner of a key.
     record Redirect(int key, HostId host) implements KvMessage {}
 
-    /// "Hand this range over to that host."
+    /// Requests that a host transfer a key range to the recipient.
     record Shard(KeyRange range, HostId recipient) implements KvMessage {}
 
-    /// "This range is yours now, and this is what was stored in it."
+    /// Transfers ownership of a key range, together with its entries.
     record Delegate(KeyRange range, Hashtable table) implements KvMessage {}
 
     /// Reads or writes a binary key. A write without a value removes the key.

@@ -9,11 +9,10 @@ import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 
 import java.util.List;
 
-/// Where the keys are: with which hosts, and in which delegates on their way.
+/// Locates each key at a host or in a message in flight, for invariants and the refinement
+/// mapping.
 ///
-/// For claims and for the abstraction, which see all hosts and packets; no host sees this.
-///
-/// @param inFlight the delegates between hosts that were sent and not yet taken
+/// @param inFlight the `Delegate` messages between hosts that have not been received
 record Placement(Hosts<Host> hosts, List<Packet<SingleMessage>> inFlight) {
 
     static Placement of(Hosts<Host> hosts, Packets<SingleMessage> sent) {

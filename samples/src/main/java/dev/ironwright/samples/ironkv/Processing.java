@@ -18,12 +18,12 @@ import dev.ironwright.samples.ironkv.KvMessage.Shard;
 import java.util.List;
 import java.util.Optional;
 
-/// A host that processes the message which it has taken.
+/// Computes a host's possible transitions for its buffered message.
 ///
-/// @param self the host before it, with the message still in its slot
+/// @param self the host's state, with the message still buffered
 record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) {
 
-    /// Whether there is room for what it may do to the delegation map.
+    /// Returns false if the message could exceed the limit on delegations.
     boolean shouldProcess() {
         return switch (in.message().m()) {
             case Delegate _, Shard _ -> self.numDelegations() < bounds.maxDelegations() - 2;
@@ -32,7 +32,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         };
     }
 
-    /// What it may do; the slot is empty afterwards.
+    /// Returns the possible transitions, each of which clears the buffer.
     List<Outcome.Move<Host>> moves() {
         return switch (in.message().m()) {
             case GetRequest get -> get(get);
@@ -84,7 +84,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         return answer(self, new Redirect(key, self.delegationMap().owner(key)));
     }
 
-    /// Does it and says so; or drops the request, which it always may, and must without a number.
+    /// Applies the change and replies, or drops the request. It must drop it if sequence
+    /// numbers are exhausted.
     private List<Outcome.Move<Host>> answer(Host changed, KvMessage answer) {
         var sending = changed.sd().send(in.source(), answer, bounds.maxSeqno());
         if (sending.isEmpty()) return List.of(ignore());

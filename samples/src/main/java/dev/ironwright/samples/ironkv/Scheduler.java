@@ -1,6 +1,6 @@
 package dev.ironwright.samples.ironkv;
 
-/// In what order a host runs its three actions.
+/// The order in which a host runs its receive, process and retransmit actions.
 public enum Scheduler {
 
     /// Any action at any time.
@@ -13,10 +13,10 @@ public enum Scheduler {
     /// How many actions go round.
     static final int ACTIONS = 3;
 
-    /// Where a host is on its round.
+    /// A host's position in the round-robin schedule.
     ///
-    /// @param nextActionIndex whose turn it is; always 0 when the scheduler is free
-    /// @param resendCount how many rounds have passed since everything was sent again
+    /// @param nextActionIndex the next action; always 0 with the free scheduler
+    /// @param resendCount the rounds since the last retransmission
     public record Turn(int nextActionIndex, int resendCount) {
 
         static final int RECEIVE = 0;

@@ -24,10 +24,10 @@ import dev.ironwright.samples.ironkv.KvMessage.SetRequest;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What the hosts are together, as clients see them: one hash table.
+/// IronKV's guarantees to clients: refinement of a single hash table, and linearizability.
 interface ServiceClaims {
 
-    /// The hosts are one hash table, wherever its keys are at the moment.
+    /// Maps the entries on all hosts and in flight to the specification's single hash table.
     @When("keepsPackets")
     record RefinesHashtable(Hosts<Host> hosts, Packets<SingleMessage> sent, Bounds bounds)
             implements Refinement<HashtableSpec.State> {
@@ -73,7 +73,7 @@ interface ServiceClaims {
         }
     }
 
-    /// The hosts are to the clients as one map, on which one operation follows the other.
+    /// The client history is linearizable with respect to a key-value map.
     @When("recordsHistory")
     record AnswersAreOneMaps(Deliveries deliveries) implements Linearizable {
         @Override
@@ -87,7 +87,7 @@ interface ServiceClaims {
         }
     }
 
-    /// Every reply of a host is one that the hash table has given.
+    /// Every reply that a host sends also occurs in the specification's state.
     record RepliesAreTheTables(
             Packet<SingleMessage> packet, HashtableSpec.State table, Bounds bounds)
             implements Invariant {
@@ -99,7 +99,7 @@ interface ServiceClaims {
         }
     }
 
-    /// A host sends a client elsewhere, and to a host.
+    /// A redirect names a known host other than its sender.
     record RedirectsLeadToAnotherHost(Packet<SingleMessage> packet, Bounds bounds)
             implements Invariant {
         @Override

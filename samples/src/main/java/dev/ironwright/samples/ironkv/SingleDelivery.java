@@ -7,13 +7,13 @@ import dev.ironwright.protocols.HostId;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reliable delivery, each message once and in order, over a network that promises nothing.
+/// IronFleet's component for exactly-once, in-order delivery over an unreliable network.
 ///
-/// IronFleet's component of that name. A sender numbers its messages for each destination and keeps
-/// them until they are acknowledged; a receiver takes the next number, and no other.
+/// A sender numbers its messages per destination and retains them until they are acknowledged.
+/// A receiver accepts only the next number.
 ///
-/// @param receiveState the tombstones: up to which number there is nothing more to take from a source
-/// @param sendState what each destination has not acknowledged
+/// @param receiveState the highest number received from each source (its tombstone)
+/// @param sendState the retransmission state for each destination
 public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckState> sendState) {
 
     static final SingleDelivery EMPTY = new SingleDelivery(Map.of(), Map.of());
@@ -23,7 +23,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         sendState = PersistentMaps.copyOf(sendState);
     }
 
-    /// A message with its number, and the sender that remembers it.
+    /// A newly numbered message and the sender's updated delivery state.
     record Sending(SingleDelivery sender, SingleMessage message) {}
 
     /// The number of the last message taken from this source.
@@ -31,7 +31,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         return receiveState.getOrDefault(source, 0);
     }
 
-    /// What is known of this destination.
+    /// Returns the retransmission state for a destination.
     public AckState to(HostId destination) {
         return sendState.getOrDefault(destination, AckState.EMPTY);
     }

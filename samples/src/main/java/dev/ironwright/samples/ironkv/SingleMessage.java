@@ -2,10 +2,10 @@ package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.HostId;
 
-/// A message that is to be delivered once, and after those with smaller numbers.
+/// A message with a sequence number, for exactly-once, in-order delivery.
 ///
-/// @param seqno counts what its sender has sent to `dst`, from 1
-/// @param dst whom it is for: a host keeps it for sending again
+/// @param seqno the position among the sender's messages to `dst`, starting at 1
+/// @param dst the destination, retained for retransmission
 public record SingleMessage(int seqno, HostId dst, KvMessage m) implements Frame {
 
     @Override

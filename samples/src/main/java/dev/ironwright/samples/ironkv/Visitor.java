@@ -16,23 +16,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A program outside that uses the table, or moves a range of its keys.
+/// The client logic for a running IronKV cluster. It uses the same reliable delivery as the
+/// hosts.
 ///
-/// It accepts [KeyValueRequest]s, and these text requests, whose keys are numbers:
+/// It accepts [KeyValueRequest]s, and these text requests with numeric keys:
 ///
-/// | request | does | answer |
+/// | request | effect | response |
 /// |---|---|---|
-/// | `5=7` | gives key 5 the value 7; `5=` takes it away | `7`, or `nothing` |
-/// | `5` | asks for the value of key 5 | the same |
-/// | `move 5 9 host1` | hands the keys from 5 to 8 to that host | who has them now |
-///
-/// It delivers as hosts do: each message is numbered, and sent again until it is acknowledged.
+/// | `5=7` | sets key 5 to 7; `5=` deletes it | `7`, or `nothing` |
+/// | `5` | reads key 5 | the value, or `nothing` |
+/// | `move 5 9 host1` | moves keys 5 to 8 to that host | their current owner |
 public final class Visitor implements Conversation<Frame> {
 
     private final HostId self;
     private final List<HostId> hosts;
 
-    /// Whom it asks first: the host that has answered last.
+    /// The host that replied last, which receives the next request.
     private HostId nearest;
 
     private SingleDelivery sd = SingleDelivery.EMPTY;
@@ -40,10 +39,10 @@ public final class Visitor implements Conversation<Frame> {
     private boolean waits;
     private Optional<KeyValueRequest> binary = Optional.empty();
 
-    /// While it moves a range.
+    /// The range move in progress.
     private Optional<Shard> shard = Optional.empty();
 
-    /// Who had the range before it was told to hand it over.
+    /// The range's owner before the move.
     private Optional<HostId> giver = Optional.empty();
 
     public Visitor(HostId self, List<HostId> hosts) {
@@ -170,7 +169,7 @@ public final class Visitor implements Conversation<Frame> {
                             + shard.get().range()
                             + ": not all of it is there, or it is too large");
         }
-        // The host does one thing after the other: its next answer tells whether it has obeyed.
+        // Messages are processed in order, so the next reply shows whether the range has moved.
         giver = Optional.of(source);
         packets.add(send(source, shard.get()));
         packets.add(send(source, question));

@@ -7,12 +7,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/// Promises and votes, and forgets the votes for slots that a quorum has executed.
+/// The Paxos acceptor of a replica. It discards votes for slots that a quorum has executed.
 ///
-/// @param maxBal takes part in no ballot before this one
-/// @param votes its newest vote for each slot in its log
-/// @param lastCheckpointedOperation for each replica, the slot that it was last known to be at
-/// @param logTruncationPoint the slot that its log begins with
+/// @param maxBal the highest ballot promised
+/// @param votes the latest vote for each slot in the log
+/// @param lastCheckpointedOperation the number of slots each replica is known to have executed
+/// @param logTruncationPoint the first slot in the log
 public record Acceptor(
         Ballot maxBal,
         Map<Long, Vote> votes,
@@ -45,7 +45,7 @@ public record Acceptor(
                 .forgettingVotesBefore(point);
     }
 
-    /// Begins the log with this slot, if it begins with an older one.
+    /// Discards the votes for slots before `opn`.
     Acceptor truncateLog(long opn) {
         return opn <= logTruncationPoint ? this : forgettingVotesBefore(opn);
     }
@@ -54,7 +54,7 @@ public record Acceptor(
         return new Acceptor(maxBal, Persistent.from(opn, votes), lastCheckpointedOperation, opn);
     }
 
-    /// Notes how far a replica says to be.
+    /// Records a replica's reported execution progress.
     Acceptor hearingCheckpoint(int replica, long opn) {
         var next = new ArrayList<>(lastCheckpointedOperation);
         next.set(replica, Math.max(next.get(replica), opn));

@@ -4,16 +4,16 @@ import org.pcollections.TreePMap;
 
 import java.util.Map;
 
-/// An example of a [StateMachine]: names, and how much each has.
+/// An example [StateMachine] that stores account balances.
 ///
-/// | request | does |
+/// | request | effect |
 /// |---|---|
-/// | `ann 5` | gives Ann five more |
-/// | `ann -5` | takes five from her, when she has as much |
-/// | `ann` | asks how much she has |
+/// | `ann 5` | deposits 5 |
+/// | `ann -5` | withdraws 5 if the balance allows |
+/// | `ann` | returns the balance |
 public record Accounts(Map<String, Long> balances) implements StateMachine {
 
-    /// The first state.
+    /// Creates the initial state.
     public Accounts() {
         this(TreePMap.empty());
     }

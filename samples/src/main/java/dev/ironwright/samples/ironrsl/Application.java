@@ -11,13 +11,12 @@ import java.util.Optional;
 public enum Application {
     /// Counts the requests that it executes.
     COUNTER,
-    /// Remembers values by their keys: `key=value` puts one and answers with the one before, `key` alone
-    /// asks for it.
+    /// A key-value store: `key=value` writes and returns the old value, and `key` reads.
     KEY_VALUE,
-    /// What a [StateMachine] does.
+    /// A user-supplied [StateMachine].
     CUSTOM;
 
-    /// The state of an application: a value that says what a request does to it.
+    /// The immutable state of a replicated application.
     public sealed interface State {
 
         /// Executes one request.
@@ -36,10 +35,10 @@ public enum Application {
         }
     }
 
-    /// What a request leads to.
+    /// The next application state and the response text after executing a request.
     public record Handled(State state, String reply) {}
 
-    /// What the request of a client leads to.
+    /// The next application state and the reply addressed to the requesting client.
     public record Answered(State state, Reply reply) {}
 
     /// The state of [#COUNTER].
@@ -112,13 +111,12 @@ public enum Application {
         }
     }
 
-    /// Another application that executes each request once, however often it is decided.
+    /// Wraps an application so that a request decided in several slots executes only once.
+    /// Eviction of clients is deterministic, so replicas agree on it.
     ///
-    /// Every replica forgets the same client at the same slot.
-    ///
-    /// @param clients so many clients are remembered at least, and twice as many at most
-    /// @param latest the replies to those who asked last
-    /// @param earlier the replies to those before them
+    /// @param clients the capacity of each of the two generations of replies
+    /// @param latest the last replies to the most recent clients
+    /// @param earlier the previous generation of `latest`
     public record Once(
             State app, int clients, Map<HostId, Reply> latest, Map<HostId, Reply> earlier)
             implements State {
@@ -170,7 +168,7 @@ public enum Application {
         }
     }
 
-    /// The part of [Once] for clients that can be told that their session was evicted.
+    /// The deduplication table for clients that support session expiry. Used by [Once].
     ///
     /// @param capacity the number of sessions that remain after an eviction
     public record Sessions(State app, int capacity, Map<HostId, Reply> replies) implements State {
@@ -223,12 +221,12 @@ public enum Application {
         };
     }
 
-    /// The same, with the requests of so many clients executed once.
+    /// Returns the initial state, with deduplication for this many clients.
     State initialize(int clients) {
         return clients == 0 ? initialize() : new Once(initialize(), clients, Map.of(), Map.of());
     }
 
-    /// What the client with this index asks for in its request of this number.
+    /// Returns the request that a model client sends under a sequence number.
     String request(int client, long seqno) {
         return switch (this) {
             case COUNTER -> "increment";

@@ -2,9 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import java.util.Comparator;
 
-/// A ballot, which is a view: its number, and the replica that leads it.
-///
-/// @param proposerId the index of the replica that leads it
+/// A Paxos ballot, also called a view: a sequence number and the index of its leader.
 public record Ballot(long seqno, int proposerId) implements Comparable<Ballot> {
 
     private static final Comparator<Ballot> ORDER =

@@ -5,10 +5,10 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// What ballots say of who leads them. IronFleet's lemmas, by name.
+/// Invariants that relate ballots to their leaders' states, named after IronFleet's lemmas.
 public interface BallotInvariants {
 
-    /// A leader's ballot only grows.
+    /// A proposer's ballot never decreases.
     record MaxBallotISent1aMonotonic(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -16,7 +16,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// A leader's ballot is one of its own.
+    /// A proposer's ballot carries its own index.
     record MaxBallotISent1aHasMeAsProposer(At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -24,7 +24,8 @@ public interface BallotInvariants {
         }
     }
 
-    /// A 1a is about a ballot of its sender, who has got at least that far.
+    /// The ballot of a 1a message belongs to its sender and is at most the sender's current
+    /// ballot.
     record Message1aLeqMaxBallotSenderSent1a(Packet<Message1a> sent, At<Replica> sender)
             implements Invariant {
         @Override
@@ -33,7 +34,8 @@ public interface BallotInvariants {
         }
     }
 
-    /// A StartingPhase2 is about a ballot of its sender, who has got at least that far.
+    /// The ballot of a StartingPhase2 message belongs to its sender and is at most its current
+    /// one.
     record MessageStartingPhase2LeqMaxBallotSenderSent1a(
             Packet<StartingPhase2> sent, At<Replica> sender) implements Invariant {
         @Override
@@ -42,7 +44,8 @@ public interface BallotInvariants {
         }
     }
 
-    /// A 2a is about a ballot of its sender, who has got at least that far.
+    /// The ballot of a 2a message belongs to its sender and is at most the sender's current
+    /// ballot.
     record Message2aLeqMaxBallotSenderSent1a(Packet<Message2a> sent, At<Replica> sender)
             implements Invariant {
         @Override
@@ -51,7 +54,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// Who has sent a 2a has been in phase 2 of that ballot.
+    /// A 2a message implies that its ballot's leader reached phase 2.
     record Message2aShowsPrimaryReachedState2(Packet<Message2a> sent, At<Replica> primary)
             implements Invariant {
         @Override
@@ -60,7 +63,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// Where there is a vote in a ballot, its leader has been in phase 2.
+    /// A 2b message implies that its ballot's leader reached phase 2.
     record Message2bShowsPrimaryReachedState2(Packet<Message2b> sent, At<Replica> primary)
             implements Invariant {
         @Override
@@ -100,7 +103,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// The 1b's that a leader keeps are about its ballot.
+    /// A leader stores 1b messages only for its current ballot.
     record Received1bPacketsAreFromMaxBallotISent1a(At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
@@ -109,7 +112,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// The 1b's that a leader keeps were sent to it.
+    /// Every 1b message that a leader stores was sent to it.
     record PacketInReceived1bWasSent(At<Replica> replica, Packets<Message1b> sent)
             implements Invariant {
         @Override
@@ -120,7 +123,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// Who has sent a 2a for a slot has got past it, or to a newer ballot.
+    /// The sender of a 2a message has advanced to a later slot or ballot.
     record Message2aImplicationsForProposerState(Packet<Message2a> sent, At<Replica> sender)
             implements Invariant {
         @Override
@@ -134,7 +137,7 @@ public interface BallotInvariants {
         }
     }
 
-    /// A 2a is about a ballot that there can be.
+    /// Every 2a message has a well-formed ballot.
     record Message2aHasValidBallot(Packet<Message2a> sent, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {

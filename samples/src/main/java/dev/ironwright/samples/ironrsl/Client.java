@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableSortedSet;
 
 import java.util.Set;
 
-/// Sends requests to the replicas and waits for nothing.
+/// A client that sends requests without waiting for earlier replies.
 ///
-/// @param seqno the number of its last request, 0 before the first
-/// @param answered the requests that it has a reply to, as far as it takes note of them
+/// @param seqno the number of its last request, initially 0
+/// @param answered the numbers of the requests whose replies it has received
 public record Client(long seqno, Set<Long> answered) {
 
     public Client {

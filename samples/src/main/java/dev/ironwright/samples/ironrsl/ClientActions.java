@@ -4,7 +4,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// What clients do: anything that they may, since nothing relies on them.
+/// The actions of IronRSL clients: sending requests and receiving replies.
 public interface ClientActions {
 
     /// A client sends its next request to the replicas that it knows.
@@ -21,7 +21,7 @@ public interface ClientActions {
         }
     }
 
-    /// A client hears a reply.
+    /// A client receives a reply.
     record ReceiveReply() implements Receive<Client, MessageReply> {
         @Override
         public Outcome<Client> step(Client self, Packet<MessageReply> in, Local at) {

@@ -5,7 +5,7 @@ import dev.ironwright.protocols.Local;
 
 import java.util.List;
 
-/// What a replica knows and what never changes: who it is, who the others are, the parameters.
+/// A replica's fixed configuration: its index, the membership and the protocol parameters.
 record Constants(int myIndex, List<HostId> replicas, Parameters parameters) {
 
     static Constants of(Local at, Parameters parameters) {

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Knows the current view, and when to give it up: a request waits for longer than an epoch.
+/// A replica's view-change state. The replica suspects the current view when a request has been
+/// pending for longer than one epoch (timeout period).
 ///
-/// @param currentViewSuspectors the replicas that are known to suspect the view
-/// @param requestsReceivedThisEpoch received in this epoch and not executed yet
-/// @param requestsReceivedPrevEpochs received before this epoch and not executed yet
+/// @param currentViewSuspectors the replicas known to suspect the view
+/// @param requestsReceivedThisEpoch unexecuted requests received in this epoch
+/// @param requestsReceivedPrevEpochs unexecuted requests received earlier
 public record Election(
         Ballot currentView,
         Set<Integer> currentViewSuspectors,
@@ -63,7 +64,7 @@ public record Election(
                 requestsReceivedPrevEpochs);
     }
 
-    /// What a heartbeat changes, when it comes from the replica with this index.
+    /// Applies a heartbeat from the replica with this index.
     Election processHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
         if (currentView.isBefore(heartbeat.bal())) {
             var suspectors = heartbeat.suspicious() ? Set.of(sender) : Set.<Integer>of();
@@ -87,7 +88,7 @@ public record Election(
                 view, suspectors, end, length, List.of(), parameters.bounded(pendingRequests()));
     }
 
-    /// No request waits since before the epoch: the next one is as short as the first was.
+    /// Starts an epoch with the baseline timeout, because no request is overdue.
     Election startingAnew(long clock, Parameters parameters) {
         long length = parameters.baselineViewTimeoutPeriod();
         long end = parameters.boundedSum(clock, length);
@@ -100,7 +101,7 @@ public record Election(
                 requestsReceivedThisEpoch);
     }
 
-    /// A request waits since before the epoch: this replica suspects the view.
+    /// Suspects the view, because a request is overdue.
     Election suspecting(int myIndex, long clock, Parameters parameters) {
         long end = parameters.boundedSum(clock, epochLength);
         return new Election(
@@ -117,7 +118,7 @@ public record Election(
                 || isAmong(requestsReceivedThisEpoch, request);
     }
 
-    /// A thousand clients may wait, and each request is looked for: a loop takes half of a stream's time.
+    /// Uses a loop, which is twice as fast as a stream on this hot path.
     private static boolean isAmong(List<Request> requests, Request wanted) {
         for (var request : requests) {
             if (request.matches(wanted)) return true;

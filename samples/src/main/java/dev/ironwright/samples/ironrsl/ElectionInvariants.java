@@ -4,11 +4,11 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 
-/// When views are given up, and how long their epochs last. IronFleet leaves the clocks to its
-/// proof of liveness; these are what that proof needs of a single step.
+/// Step invariants on view changes and timeouts, which IronFleet's liveness proof relies on.
 public interface ElectionInvariants {
 
-    /// A view is entered by a quorum's suspicions of the one before, or after somebody else.
+    /// A replica enters a view only if a quorum suspects the previous one or a heartbeat
+    /// announced it.
     record NextViewIsEnteredWhenAQuorumSuspects(
             Change<Replica> replica, Packets<Heartbeat> heartbeats, Bounds bounds)
             implements StepInvariant {
@@ -23,8 +23,7 @@ public interface ElectionInvariants {
         }
     }
 
-    /// The epochs of a new view are twice as long as those of the view before; those of one view
-    /// never get longer.
+    /// The view timeout doubles on a view change, and never grows within a view.
     record EpochLengthDoublesWithTheView(Change<Replica> replica, Bounds bounds)
             implements StepInvariant {
         @Override
@@ -38,7 +37,7 @@ public interface ElectionInvariants {
         }
     }
 
-    /// After an epoch with no request from before it, the next one is as short as the first was.
+    /// The view timeout returns to its baseline after a period without overdue requests.
     record EpochLengthIsResetAfterACleanEpoch(Change<Replica> replica, Bounds bounds)
             implements StepInvariant {
         @Override

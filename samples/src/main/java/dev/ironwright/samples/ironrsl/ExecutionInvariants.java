@@ -6,10 +6,11 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 
 import java.util.List;
 
-/// What is learned, decided, executed and transferred was chosen. IronFleet's lemmas, by name.
+/// Invariants stating that replicas decide, execute and transfer only chosen batches. They are
+/// named after IronFleet's lemmas.
 public interface ExecutionInvariants {
 
-    /// A learner counts votes of replicas.
+    /// A learner counts votes only from replicas.
     record Received2bMessageSendersAlwaysValidReplicas(At<Replica> learner, Hosts<Replica> replicas)
             implements Invariant {
         @Override
@@ -20,7 +21,7 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// A learner knows of a batch from somebody.
+    /// Every batch that a learner tracks has at least one vote.
     record Received2bMessageSendersAlwaysNonempty(At<Replica> learner) implements Invariant {
         @Override
         public boolean holds() {
@@ -45,7 +46,7 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// What a replica takes for decided was chosen, in the ballot in which it thinks it was.
+    /// A batch that a replica considers decided has a quorum of votes in the recorded ballot.
     record DecidedOperationWasChosen(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
         @Override
@@ -57,8 +58,8 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// For each slot that a replica has executed a batch was chosen, in no newer ballot than the
-    /// newest that it knows of.
+    /// Every slot that a replica has executed was chosen, in a ballot no higher than it has
+    /// recorded.
     record ExecutedOperationAndAllBeforeItWereChosen(
             At<Replica> replica, Packets<Message2b> votes, long opn, Bounds bounds)
             implements Invariant {
@@ -70,8 +71,8 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// For each slot that a supplied state reflects a batch was chosen, in no newer ballot than the
-    /// one that it comes with.
+    /// Every slot covered by a state transfer was chosen, in a ballot no higher than the
+    /// transfer's.
     record TransferredStateBasedOnChosenOperations(
             Packet<AppStateSupply> supply, Packets<Message2b> votes, long opn, Bounds bounds)
             implements Invariant {
@@ -82,7 +83,7 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// The slots that were executed begin the longest sequence of slots with a quorum of votes.
+    /// The executed slots are a prefix of the consecutively chosen slots.
     record RegularQuorumOf2bSequenceIsPrefixOfMaximalQuorumOf2bSequence(
             At<Replica> replica, Packets<Message2b> votes, Bounds bounds) implements Invariant {
         @Override
@@ -92,7 +93,8 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// A replica's application is in the state that the chosen batches lead to.
+    /// A replica's application state equals the result of executing the chosen batches in
+    /// order.
     record AppStateAlwaysValid(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
         @Override
@@ -102,7 +104,8 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// A supplied state is the one that the chosen batches lead to.
+    /// A transferred application state equals the result of executing the chosen batches in
+    /// order.
     record TransferredStateAlwaysValid(
             Packet<AppStateSupply> supply, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
@@ -112,7 +115,7 @@ public interface ExecutionInvariants {
         }
     }
 
-    /// A cached reply is one to the client that it is cached for, and was sent.
+    /// Every cached reply is stored under its own client and has been sent.
     record ReplyCacheStateInv(At<Replica> replica, Packets<MessageReply> sent)
             implements Invariant {
         @Override

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Executes what was decided, slot by slot.
+/// The replica component that executes decided batches in slot order.
 ///
-/// @param opsComplete how many slots it has executed, so the next slot to execute
-/// @param maxBalReflected the newest ballot in which something was decided that `app` reflects
-/// @param nextOpToExecute what slot `opsComplete` is known to have decided
+/// @param opsComplete the number of executed slots, which is also the next slot
+/// @param maxBalReflected the highest ballot of any decision applied to `app`
+/// @param nextOpToExecute the decision for the next slot, if known
 public record Executor(
         Application.State app,
         long opsComplete,
@@ -19,10 +19,10 @@ public record Executor(
         Optional<OutstandingOperation> nextOpToExecute,
         ReplyCache replyCache) {
 
-    /// A batch that is known to be decided, and the ballot in which it was.
+    /// A decided batch that awaits execution, and the ballot that decided it.
     public record OutstandingOperation(RequestBatch v, Ballot bal) {}
 
-    /// An executor after a batch, and what it answers. The cache is still that of before.
+    /// The executor and the replies after running a batch, before the reply cache is updated.
     record Executed(Executor executor, RequestBatch batch, List<Reply> replies) {}
 
     static Executor initial(Application.State app) {

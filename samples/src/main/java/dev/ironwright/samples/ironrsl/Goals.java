@@ -5,7 +5,7 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// What there is to see, each within bounds that allow it.
+/// Reachability goals that show each IronRSL feature is exercised when the bounds allow it.
 public interface Goals {
 
     /// A request is executed and answered.
@@ -17,7 +17,7 @@ public interface Goals {
         }
     }
 
-    /// All requests of a client are answered, and it knows.
+    /// A client has received replies to all its requests.
     @When("clientsListen")
     record ClientKnowsAllAnswers(At<Client> client, Bounds bounds) implements Reachable {
         @Override
@@ -36,7 +36,7 @@ public interface Goals {
         }
     }
 
-    /// A request waits for another one, so that they make a batch.
+    /// A leader is delaying a request in order to fill a batch.
     @When("batches")
     record BatchTimerRuns(At<Replica> replica) implements Reachable {
         @Override
@@ -45,7 +45,7 @@ public interface Goals {
         }
     }
 
-    /// A quorum's checkpoints let an acceptor forget votes that it had.
+    /// An acceptor has truncated its log to the slot that a quorum has reached.
     @When("truncates")
     record LogIsTruncatedByCheckpoints(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
@@ -67,7 +67,7 @@ public interface Goals {
         }
     }
 
-    /// A leader has proposed for all slots that its log has room for, and has more to propose.
+    /// A leader has queued requests but no free log slot.
     @When("fillsLog")
     record LogIsFull(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
@@ -111,7 +111,7 @@ public interface Goals {
         }
     }
 
-    /// A new leader proposes what an acceptor had voted for under the old one.
+    /// A new leader proposes the same batch for a slot as an earlier leader did.
     @When("changesViews")
     record VoteIsCarriedOver(Packet<Message2a> older, Packet<Message2a> newer)
             implements Reachable {
@@ -124,7 +124,7 @@ public interface Goals {
         }
     }
 
-    /// A view lasts twice as long as the one before.
+    /// A view change has doubled the view timeout.
     @When("changesViews")
     record TimeoutDoubles(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
@@ -134,7 +134,7 @@ public interface Goals {
         }
     }
 
-    /// After an epoch in which no request waited too long, the next is as short as the first was.
+    /// The view timeout has returned to its baseline after a view change.
     @When("changesViews")
     record TimeoutIsReset(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
@@ -145,7 +145,7 @@ public interface Goals {
         }
     }
 
-    /// A leader proposes nothing for a slot, since a later one may be chosen already.
+    /// A leader fills a gap in the log with a no-op.
     @When("leavesGaps")
     record GapIsFilledByNoOp(Packet<Message2a> proposal) implements Reachable {
         @Override
@@ -154,7 +154,7 @@ public interface Goals {
         }
     }
 
-    /// A replica that was left behind has another one's state; it has answered nobody.
+    /// A lagging replica has caught up by state transfer instead of executing requests.
     @When("transfersState")
     record StateIsTransferred(Packet<AppStateSupply> supply, At<Replica> replica)
             implements Reachable {
@@ -168,7 +168,7 @@ public interface Goals {
         }
     }
 
-    /// A replica answers a request with the reply that it remembers.
+    /// A replica replies to a request from its reply cache.
     @When("watchCache")
     record CachedReplyIsSent(Observer observer) implements Reachable {
         @Override
@@ -177,7 +177,7 @@ public interface Goals {
         }
     }
 
-    /// A replica has executed a request and does not remember the reply.
+    /// A replica has executed a request whose reply is not in its cache.
     @When("cacheForgets")
     record ReplyIsForgotten(At<Replica> replica, Packet<MessageReply> reply) implements Reachable {
         @Override

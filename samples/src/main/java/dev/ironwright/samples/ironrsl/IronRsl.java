@@ -37,31 +37,31 @@ public final class IronRsl
                 LivenessClaims,
                 Goals {
 
-    /// How far to explore, and with what [Parameters] of the protocol.
+    /// The size of the IronRSL model and the features to explore. Replicas are listed by index.
     ///
-    /// Nothing in the protocol's safety relies on clocks, so a step that reads a clock may read
-    /// any of `clocks`. A time after `maxIntegerVal` is later than any timer: with that one value
-    /// every timer may end whenever it runs, which is all that can happen, and times stay few.
+    /// Safety does not depend on clocks, so a step may read any value in `clocks`. A single
+    /// value above `maxIntegerVal` lets every timer expire at any time, which covers all
+    /// timings with few states.
     ///
-    /// @param requests how many requests each client may send
-    /// @param contacts the replicas that clients send to, by index
-    /// @param laterContacts those of them that a client sends to after its first request
-    /// @param parameters what the replicas are configured with
-    /// @param slots how many slots leaders propose for
-    /// @param viewChanges how many views there are after the first
-    /// @param acceptors the replicas that 1a's and 2a's are delivered to, by index
-    /// @param learners the replicas that votes are delivered to, by index
-    /// @param timeouts the replicas whose epochs may end, by index
-    /// @param heartbeats the replicas that send heartbeats, by index
-    /// @param idleHeartbeats whether also such heartbeats are sent as nobody learns anything from
-    /// @param clocks what a replica may read from its clock
-    /// @param heartbeatClocks what it may read when it asks whether a heartbeat is due, if not
-    ///     any of `clocks`; 0 alone lets each replica send one
-    /// @param clientsListen whether clients take note of replies
-    /// @param watchCache whether it is noted that a cached reply was sent
-    /// @param recordsHistory whether it is noted what clients ask and hear, for linearizability
-    /// @param stopped the replicas that have stopped before the start, by index
-    /// @param fair whether all others go on, and what is sent arrives; then something must happen
+    /// @param requests the number of requests per client
+    /// @param contacts the replicas that clients send to
+    /// @param laterContacts the contacts that also receive requests after the first
+    /// @param parameters the replicas' configuration
+    /// @param slots the number of slots that leaders propose for
+    /// @param viewChanges the maximum number of view changes
+    /// @param acceptors the replicas that receive 1a and 2a messages
+    /// @param learners the replicas that receive votes
+    /// @param timeouts the replicas whose view timeout may expire
+    /// @param heartbeats the replicas that send heartbeats
+    /// @param idleHeartbeats whether to explore heartbeats that carry no new information
+    /// @param clocks the possible clock readings
+    /// @param heartbeatClocks overrides `clocks` for the heartbeat timer; 0 alone allows one
+    ///   heartbeat per replica
+    /// @param clientsListen whether clients receive replies
+    /// @param watchCache whether to record that a cached reply was sent
+    /// @param recordsHistory whether to record the client history and check linearizability
+    /// @param stopped the replicas that have crashed before the start
+    /// @param fair whether to assume fair scheduling and delivery, and check liveness
     public record Bounds(
             @Default("3") @Range(min = 1, max = 5) int replicas,
             @Default("1") @Range(min = 0, max = 3) int clients,
@@ -91,7 +91,6 @@ public final class IronRsl
             return contacts.contains(replica) && (seqno == 1 || laterContacts.contains(replica));
         }
 
-        /// How many replicas are more than half of them.
         int quorum() {
             return replicas / 2 + 1;
         }
@@ -130,9 +129,10 @@ public final class IronRsl
             };
         }
 
-        /// The slots that there may be.
+        /// Returns all slot numbers.
         ///
-        /// @throws IllegalArgumentException when nobody could go through all, as where replicas run
+        /// @throws IllegalArgumentException if there are too many to enumerate, as with server
+        ///   parameters
         List<Long> opns() {
             if (parameters.maxIntegerVal() > MOST_SLOTS) {
                 throw new IllegalArgumentException(
@@ -142,7 +142,7 @@ public final class IronRsl
             return LongStream.range(0, parameters.maxIntegerVal()).boxed().toList();
         }
 
-        /// What a replica may read when it asks whether a heartbeat is due.
+        /// Returns the possible clock readings for the heartbeat timer.
         List<Long> heartbeatTimes() {
             return heartbeatClocks.isEmpty() ? clocks : heartbeatClocks;
         }
@@ -254,7 +254,7 @@ public final class IronRsl
                         Listening.class);
     }
 
-    /// A replica may stop at any time, and then nothing more need happen.
+    /// Allows termination in any state, because replicas may crash at any time.
     public record MayStop() implements Final {
         @Override
         public boolean holds() {

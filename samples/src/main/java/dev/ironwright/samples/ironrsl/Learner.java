@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Counts the votes of the newest ballot that it has heard of.
+/// The Paxos learner of a replica, which counts the votes of the highest ballot it has seen.
 ///
-/// @param unexecutedLearnerState for each slot whose votes it counts, who voted for what
+/// @param unexecutedLearnerState the votes received for each unexecuted slot
 public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLearnerState) {
 
-    /// Who is known to have voted for a batch.
+    /// A proposed batch and the acceptors known to have voted for it.
     public record LearnerTuple(
             Set<HostId> received2bMessageSenders, RequestBatch candidateLearnedValue) {
 
@@ -47,7 +47,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
                         .isPresent();
     }
 
-    /// Hears a vote; one of a newer ballot makes it forget those of the older.
+    /// Records a vote. A higher ballot discards all earlier votes.
     Learner hearing(HostId sender, Message2b vote) {
         var heard = Persistent.copyOf(unexecutedLearnerState);
         if (maxBallotSeen.isBefore(vote.bal())) heard = heard.minusAll(heard.keySet());

@@ -5,10 +5,10 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 
 import java.util.List;
 
-/// What must happen: IronFleet's liveness theorem, that every request is answered.
+/// IronFleet's liveness theorem: every request eventually receives a reply.
 interface LivenessClaims {
 
-    /// Whoever asks is answered.
+    /// A client that sends a request eventually receives a reply.
     @When("answers")
     record EveryRequestIsAnswered(At<Client> client) implements LeadsTo {
         @Override
@@ -22,8 +22,8 @@ interface LivenessClaims {
         }
     }
 
-    /// Why that is so when the first leader has stopped: the others come to suspect it, tell each
-    /// other, go on to the next view, and its leader has the request decided, executed and answered.
+    /// A step-by-step liveness argument for a crashed first leader: the other replicas suspect
+    /// it and change views, and the new leader decides, executes and replies to the request.
     @When("replacesTheLeader")
     record AnsweredByTheNextLeader(
             At<Client> client, Hosts<Replica> replicas, Packets<RslMessage> sent, Bounds bounds)

@@ -6,10 +6,10 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 
 import java.util.Map;
 
-/// What truncation, checkpoints and the window of the log rest on. IronFleet's lemmas, by name.
+/// Invariants on log truncation and checkpoints, named after IronFleet's lemmas.
 public interface LogInvariants {
 
-    /// A replica never goes back to a slot.
+    /// A replica's count of executed slots never decreases.
     record OpsCompleteMonotonic(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -18,7 +18,7 @@ public interface LogInvariants {
         }
     }
 
-    /// A log never begins earlier than it did.
+    /// A log's truncation point never decreases.
     record LogTruncationPointMonotonic(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -37,7 +37,7 @@ public interface LogInvariants {
         }
     }
 
-    /// Nobody is thought to be further than it is.
+    /// No acceptor overestimates another replica's execution progress.
     record LastCheckpointedOperationReflectsOpsComplete(At<Replica> acceptor, At<Replica> other)
             implements Invariant {
         @Override
@@ -47,7 +47,7 @@ public interface LogInvariants {
         }
     }
 
-    /// What an acceptor has forgotten was executed by a quorum.
+    /// A quorum has executed every slot that an acceptor has truncated.
     record LogTruncationPointInvariant(At<Replica> acceptor, Hosts<Replica> replicas, Bounds bounds)
             implements Invariant {
         @Override
@@ -57,7 +57,7 @@ public interface LogInvariants {
         }
     }
 
-    /// What a promise does not tell of, because it was forgotten, was executed by a quorum.
+    /// A quorum has executed every slot below a 1b message's truncation point.
     record LogTruncationPointInvariantIn1b(
             Packet<Message1b> promise, Hosts<Replica> replicas, Bounds bounds)
             implements Invariant {
@@ -68,7 +68,7 @@ public interface LogInvariants {
         }
     }
 
-    /// What does not fit into the log together with a proposed slot was executed by a quorum.
+    /// A quorum has executed every slot that a proposal would push out of the log.
     record LogTruncationPointInvariantIn2a(
             Packet<Message2a> sent, Hosts<Replica> replicas, Bounds bounds) implements Invariant {
         @Override
@@ -78,7 +78,7 @@ public interface LogInvariants {
         }
     }
 
-    /// Every quorum has a replica that can supply what any acceptor has forgotten.
+    /// Every quorum contains a replica that has executed all truncated slots.
     record AlwaysSomeReplicaInQuorumBeyondLogTruncationPoint(
             At<Replica> acceptor, Hosts<Replica> replicas, Bounds bounds) implements Invariant {
         @Override
@@ -90,7 +90,7 @@ public interface LogInvariants {
         }
     }
 
-    /// A leader has forgotten what anyone who promised to it has.
+    /// A leader's truncation point is at least that of every promise it has received.
     record ProposerLogTruncationPointAlwaysBeyondThatOfAllReceived1bs(At<Replica> replica)
             implements Invariant {
         @Override
@@ -102,7 +102,7 @@ public interface LogInvariants {
         }
     }
 
-    /// An acceptor keeps votes for no more slots than a log has.
+    /// An acceptor's votes are within `maxLogLength` slots of its truncation point.
     record VoteAlwaysWithinLogTruncationPointRange(At<Replica> replica, Bounds bounds)
             implements Invariant {
         @Override
@@ -112,7 +112,7 @@ public interface LogInvariants {
         }
     }
 
-    /// A promise tells of votes for no more slots than a log has.
+    /// A 1b message's votes are within `maxLogLength` slots of its truncation point.
     record VoteIn1bAlwaysWithinLogTruncationPointRange(Packet<Message1b> promise, Bounds bounds)
             implements Invariant {
         @Override
@@ -122,7 +122,7 @@ public interface LogInvariants {
         }
     }
 
-    /// A promise that a leader keeps tells of votes for no more slots than a log has.
+    /// A stored promise's votes are within `maxLogLength` slots of its truncation point.
     record VoteInReceived1bAlwaysWithinLogTruncationPointRange(At<Replica> replica, Bounds bounds)
             implements Invariant {
         @Override

@@ -4,13 +4,14 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// The scheduler's action 0: a replica processes a packet, each kind in its own way.
+/// A replica's handlers for each message type. Together they are action 0 of IronFleet's
+/// scheduler.
 public interface MessageHandlers {
 
-    /// The place of this action among the ten.
+    /// The index of this action in the scheduler.
     int PROCESS_PACKET = 0;
 
-    /// A request that was executed is answered with the reply that the replica remembers.
+    /// A replica resends the cached reply to a request that it has already executed.
     record ReplyFromCache(Parameters parameters) implements Receive<Replica, MessageRequest> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<MessageRequest> in, Local at) {
@@ -25,7 +26,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A request is noted, and queued where the replica leads.
+    /// A replica records a client request, and queues it if it is the leader.
     record ProcessRequest(Parameters parameters) implements Receive<Replica, MessageRequest> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<MessageRequest> in, Local at) {
@@ -46,7 +47,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// Phase 1b: an acceptor promises, unless it has promised as much or more.
+    /// Phase 1b: an acceptor promises a ballot that is higher than any it has promised.
     record Process1a(Parameters parameters) implements Receive<Replica, Message1a> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message1a> in, Local at) {
@@ -65,7 +66,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A leader hears a promise, and forgets what its sender has forgotten.
+    /// A leader records a promise and truncates its log to the sender's truncation point.
     record Process1b(Parameters parameters) implements Receive<Replica, Message1b> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message1b> in, Local at) {
@@ -88,7 +89,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A replica that is behind the log of a new leader asks for somebody's state.
+    /// A replica requests a state transfer if it is behind the new leader's truncation point.
     record ProcessStartingPhase2(Parameters parameters)
             implements Receive<Replica, StartingPhase2> {
         @Override
@@ -126,7 +127,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A learner hears a vote.
+    /// A learner records a vote.
     record Process2b(Parameters parameters) implements Receive<Replica, Message2b> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message2b> in, Local at) {
@@ -145,7 +146,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A replica that is as far as it was asked for sends its state.
+    /// A replica sends its application state if it has reached the requested slot.
     record ProcessAppStateRequest(Parameters parameters)
             implements Receive<Replica, AppStateRequest> {
         @Override
@@ -171,7 +172,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// A replica that is behind takes over another one's state.
+    /// A lagging replica installs a transferred application state.
     record ProcessAppStateSupply(Parameters parameters)
             implements Receive<Replica, AppStateSupply> {
         @Override
@@ -187,8 +188,8 @@ public interface MessageHandlers {
         }
     }
 
-    /// A replica hears who suspects the view, of a newer view, and how far the sender is. If it misses
-    /// what the sender has executed, it may ask for the sender's state.
+    /// A replica records a heartbeat's view, suspicion and execution progress. If it has fallen
+    /// behind, it may request the sender's state.
     record ProcessHeartbeat(@Now long clock, Parameters parameters)
             implements Receive<Replica, Heartbeat> {
         @Override
@@ -212,7 +213,7 @@ public interface MessageHandlers {
         }
     }
 
-    /// There is no packet, or the network does not deliver one.
+    /// The scheduler's receive step finds no packet.
     record ProcessNoPacket(@In("emptyReceives") int packets, Parameters parameters)
             implements HostAction<Replica> {
         @Override

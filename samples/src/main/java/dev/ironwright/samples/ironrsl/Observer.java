@@ -12,13 +12,14 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 
 import java.util.Set;
 
-/// Watches which actions send what.
+/// Ghost state that records which actions send which messages, and the client history.
 ///
-/// @param misplaced the kinds of messages that were sent by an action that ought not to; there are
-///     none, so that watching costs no states
-/// @param watchCache whether it takes note of cached replies, which no state shows otherwise
+/// @param misplaced the message types sent by an unexpected action; normally empty, so it adds
+///   no states
+/// @param watchCache whether to track `cachedReplySent`
 /// @param cachedReplySent whether a reply was sent from the cache
-/// @param history what clients have asked and heard; a lane for each request, since clients do not wait
+/// @param history the invocations and responses, with one lane per request because clients
+///   pipeline
 public record Observer(
         Set<String> misplaced,
         boolean watchCache,

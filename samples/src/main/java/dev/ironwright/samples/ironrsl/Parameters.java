@@ -9,24 +9,25 @@ import dev.ironwright.protocols.Tuning;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What replicas are configured with. Where they run, times are in milliseconds.
+/// The configuration of IronRSL replicas. On servers, times are in milliseconds.
 ///
-/// @param scheduler in which order a replica takes its actions
-/// @param application what is replicated
-/// @param maxLogLength how many slots after the truncation point a leader may propose for
-/// @param maxBatchSize how many requests one slot decides at most
+/// @param scheduler the order in which a replica runs its actions
+/// @param application the replicated state machine
+/// @param maxLogLength the number of slots after the truncation point that a leader may use
+/// @param maxBatchSize the maximum number of requests per slot
 /// @param maxBatchDelay how long requests wait for a full batch
-/// @param baselineViewTimeoutPeriod how long the first epoch of a view lasts, and one after a clean one
-/// @param heartbeatPeriod how long a replica says nothing of itself
-/// @param maxIntegerVal slots, view numbers, times and numbers of requests end here
+/// @param baselineViewTimeoutPeriod the initial view timeout, restored when no request is
+///   overdue
+/// @param heartbeatPeriod the interval between heartbeats
+/// @param maxIntegerVal the upper limit of slots, view numbers, times and request counts
 /// @param cacheForgets whether a replica may evict cached replies, or not cache one
 /// @param maxRequestSize longer requests are rejected by clients and ignored by replicas
-/// @param catchesUp whether a replica that misses votes asks for the state of one that is ahead
-/// @param catchUpPause how many heartbeat periods lie between two requests for the state of a replica,
-///     which may be large and on its way
-/// @param rememberedClients of how many clients each request is executed once, though it may be
-///     decided twice; 0 is IronFleet's, whose replicas execute it again
-/// @param restsWhenIdle whether an epoch lasts until a request waits
+/// @param catchesUp whether a replica that missed votes requests a state transfer
+/// @param catchUpPause the heartbeat periods between state requests to one replica, which allow
+///   a large transfer to finish
+/// @param rememberedClients the number of clients whose requests are deduplicated; with 0, as
+///   in IronFleet, a request may execute twice
+/// @param restsWhenIdle whether the view timeout is suspended while no request is pending
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -51,12 +52,12 @@ public record Parameters(
         }
     }
 
-    /// What the action with this index does, if it is its turn.
+    /// Runs an action if the scheduler allows it.
     Outcome<Replica> turn(int action, Replica self, Supplier<Outcome<Replica>> step) {
         return scheduler.turn(action, self, step);
     }
 
-    /// IronFleet's UpperBoundedAddition: a sum that ends at the largest number.
+    /// Saturating addition: IronFleet's UpperBoundedAddition.
     long boundedSum(long one, long other) {
         return one > maxIntegerVal - other ? maxIntegerVal : one + other;
     }

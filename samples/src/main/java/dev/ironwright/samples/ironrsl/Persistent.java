@@ -5,18 +5,17 @@ import org.pcollections.TreePMap;
 import java.util.List;
 import java.util.Map;
 
-/// Sorted maps that share what they have in common, so that a change costs the same however much is in
-/// them.
+/// Helpers for immutable collections. Maps share structure, so updates take logarithmic time.
 final class Persistent {
 
     private Persistent() {}
 
-    /// The same map, as one that can be changed so.
+    /// Converts a map to a persistent one, unless it already is.
     static <K extends Comparable<? super K>, V> TreePMap<K, V> copyOf(Map<K, V> map) {
         return map instanceof TreePMap<K, V> persistent ? persistent : TreePMap.from(map);
     }
 
-    /// The list with one more request. A thousand may wait, so they are copied as a whole.
+    /// Appends a request with a bulk copy, because the list can be long.
     static List<Request> plus(List<Request> requests, Request request) {
         var all = requests.toArray(new Request[requests.size() + 1]);
         all[requests.size()] = request;

@@ -4,10 +4,10 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// What a leader proposes when: batches that are not too large, in every slot of its log.
+/// Invariants on a leader's proposals: batch size, the batch timer and the absence of gaps.
 public interface ProposalInvariants {
 
-    /// A proposed batch has at most as many requests as a batch may have.
+    /// A proposed batch has at most `maxBatchSize` requests.
     record BatchInMessage2aIsWithinMaxBatchSize(Packet<Message2a> sent, Bounds bounds)
             implements Invariant {
         @Override
@@ -16,9 +16,8 @@ public interface ProposalInvariants {
         }
     }
 
-    /// When the last request that waits is proposed, the timer that it waited for ends as well.
-    ///
-    /// In a new view an old timer may run on: the requests of that view find it running.
+    /// Proposing the last queued request cancels the batch timer. A view change may leave it
+    /// running.
     record IncompleteBatchTimerEndsWithTheQueue(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -33,7 +32,7 @@ public interface ProposalInvariants {
         }
     }
 
-    /// A leader leaves no gap: it has proposed for the slot before too, unless its log begins here.
+    /// A leader proposes for consecutive slots, starting at its truncation point.
     record Message2aLeavesNoGap(
             Packet<Message2a> sent, Packets<Message2a> proposals, Packets<StartingPhase2> starts)
             implements Invariant {

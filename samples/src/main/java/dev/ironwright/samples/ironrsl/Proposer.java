@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Leads ballots: collects 1b's, then nominates a batch for one slot after the other.
+/// The Paxos proposer of a replica. It collects promises, then proposes a batch for each slot.
 ///
-/// @param requestQueue requests that it is to propose, the next one first
-/// @param received1bPackets the 1b's for its ballot, by who sent them
-/// @param incompleteBatchTimer when a batch is proposed although it is not full
+/// @param requestQueue the requests to propose, oldest first
+/// @param received1bPackets the promises for its ballot, by sender
+/// @param incompleteBatchTimer the deadline for proposing a partial batch
 public record Proposer(
         Phase currentState,
         List<Request> requestQueue,
@@ -28,7 +28,7 @@ public record Proposer(
         Optional<Long> incompleteBatchTimer,
         Election electionState) {
 
-    /// IronFleet's current_state, where these are 0, 1 and 2.
+    /// The proposer's phase. IronFleet's `current_state` numbers these 0, 1 and 2.
     public enum Phase {
         NOT_LEADER,
         PHASE_1,
@@ -155,7 +155,7 @@ public record Proposer(
                 .allMatch(promise -> promise.logTruncationPoint() <= nextOperationNumberToPropose);
     }
 
-    /// The newest vote for the next slot that those who promised told of.
+    /// Returns the batch of the highest-ballot vote that the promises report for the next slot.
     Optional<RequestBatch> existingProposal() {
         return votesFor(nextOperationNumberToPropose)
                 .max(Comparator.comparing(Vote::maxValueBal))

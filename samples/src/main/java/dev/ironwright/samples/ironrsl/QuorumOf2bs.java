@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/// The replicas that voted alike, when they are a quorum: then the batch is chosen for the slot.
+/// A quorum of identical votes (2b messages), which means that their batch is chosen.
 public record QuorumOf2bs(Message2b vote, Set<HostId> voters) {
 
     private static final Comparator<QuorumOf2bs> BY_BALLOT =

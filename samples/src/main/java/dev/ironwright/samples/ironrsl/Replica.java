@@ -4,9 +4,9 @@ import dev.ironwright.protocols.Local;
 import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 
-/// A replica: its four components, its heartbeats and its scheduler.
+/// The state of an IronRSL replica: proposer, acceptor, learner, executor and heartbeat timer.
 ///
-/// @param nextActionIndex which of its actions is next; 0 for ever where [Scheduling] is free
+/// @param nextActionIndex the round-robin position; always 0 with [Scheduling#FREE]
 public record Replica(
         long nextHeartbeatTime,
         Proposer proposer,
@@ -62,7 +62,6 @@ public record Replica(
         return new Replica(nextHeartbeatTime, proposer, acceptor, learner, executor, index);
     }
 
-    /// What it tells everybody from time to time.
     Heartbeat heartbeat(int myIndex) {
         return new Heartbeat(
                 election().currentView(),
@@ -70,14 +69,13 @@ public record Replica(
                 executor.opsComplete());
     }
 
-    /// What it takes note of when another replica's heartbeat arrives.
     Replica hearingHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
         return with(election().processHeartbeat(sender, heartbeat, clock, parameters))
                 .with(acceptor.hearingCheckpoint(sender, heartbeat.opnCkpt()));
     }
 
-    /// True when it cannot go on by itself to where the sender is: a quorum is further, so that votes
-    /// were forgotten, and it has heard none for its next slot.
+    /// Returns true if it needs a state transfer: its next slot is truncated and it has no
+    /// votes for it.
     boolean misses(Heartbeat heartbeat) {
         long next = executor.opsComplete();
         return next < heartbeat.opnCkpt()

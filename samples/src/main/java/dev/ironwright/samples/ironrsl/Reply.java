@@ -2,5 +2,5 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
 
-/// The answer to a client's request of this number.
+/// The result of a request, identified by its client and sequence number.
 public record Reply(HostId client, long seqno, String reply) {}

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// At most one reply for each client, so that a request that was executed need not be again.
-///
-/// Nothing depends on what is in it: entries may be evicted, or not be made.
+/// Caches one reply per client, to avoid executing retries. Safety does not depend on the
+/// cache, so entries may be evicted or omitted.
 public record ReplyCache(Map<HostId, Reply> replies) {
 
     static final ReplyCache EMPTY = new ReplyCache(Map.of());

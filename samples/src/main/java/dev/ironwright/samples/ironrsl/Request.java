@@ -2,9 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
 
-/// What a client asks for, by its own number.
-///
-/// @param request what the [Application] is asked to do
+/// A command for the [Application], identified by its client and sequence number.
 public record Request(HostId client, long seqno, String request) {
 
     /// True of two requests of one client with one number.

@@ -2,7 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import java.util.List;
 
-/// The requests that one slot of the log decides; without any it is a no-op that fills a gap.
+/// The requests decided in one log slot. An empty batch is a no-op that fills a gap.
 public record RequestBatch(List<Request> requests) {
 
     public RequestBatch {

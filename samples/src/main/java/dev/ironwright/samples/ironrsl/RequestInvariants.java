@@ -5,10 +5,10 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 
 import java.util.List;
 
-/// Whatever a replica knows of a request, its client has sent it. IronFleet's lemmas, by name.
+/// Invariants stating that replicas never invent requests, named after IronFleet's lemmas.
 public interface RequestInvariants {
 
-    /// A request that waits since this epoch was sent by its client.
+    /// Every pending request from the current timeout period was sent by its client.
     record RequestInThisEpochHasCorrespondingRequestMessage(
             At<Replica> replica, Packets<MessageRequest> sent) implements Invariant {
         @Override
@@ -17,7 +17,7 @@ public interface RequestInvariants {
         }
     }
 
-    /// A request that waits since before this epoch was sent by its client.
+    /// Every pending request from an earlier timeout period was sent by its client.
     record RequestInPrevEpochsHasCorrespondingRequestMessage(
             At<Replica> replica, Packets<MessageRequest> sent) implements Invariant {
         @Override
@@ -35,7 +35,7 @@ public interface RequestInvariants {
         }
     }
 
-    /// A request in a vote that a promise tells of was sent by its client.
+    /// Every request reported in a 1b message was sent by its client.
     record RequestIn1bHasCorrespondingRequestMessage(
             Packet<Message1b> promise, Packets<MessageRequest> sent) implements Invariant {
         @Override

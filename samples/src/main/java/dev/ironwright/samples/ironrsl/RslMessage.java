@@ -4,19 +4,19 @@ import dev.ironwright.protocols.Message;
 
 import java.util.Map;
 
-/// What clients and replicas tell each other.
+/// The messages that IronRSL clients and replicas exchange.
 public sealed interface RslMessage extends Message {
 
-    /// A client asks for something.
+    /// A client's request, with its sequence number.
     record MessageRequest(long seqno, String request) implements RslMessage {}
 
-    /// A replica answers a client's request.
+    /// A replica's reply to the request with this sequence number.
     record MessageReply(long seqno, String reply) implements RslMessage {}
 
-    /// "Promise to take part in no ballot before this one."
+    /// Phase 1a (prepare): a leader requests promises for a ballot.
     record Message1a(Ballot bal) implements RslMessage {}
 
-    /// "I promise; my log begins here, and these are my votes."
+    /// Phase 1b (promise): an acceptor reports its truncation point and its votes.
     record Message1b(Ballot bal, long logTruncationPoint, Map<Long, Vote> votes)
             implements RslMessage {
 
@@ -25,21 +25,23 @@ public sealed interface RslMessage extends Message {
         }
     }
 
-    /// "Vote for this batch in this slot."
+    /// Phase 2a (accept): a leader proposes a batch for slot `opn`.
     record Message2a(Ballot bal, long opn, RequestBatch val) implements RslMessage {}
 
-    /// "I vote for this batch in this slot."
+    /// Phase 2b (accepted): an acceptor votes for a batch in slot `opn`.
     record Message2b(Ballot bal, long opn, RequestBatch val) implements RslMessage {}
 
-    /// "I am in this view, do or do not suspect it, and have executed the slots before this one."
+    /// Reports a replica's view, whether it suspects the leader, and how many slots it has
+    /// executed.
     record Heartbeat(Ballot bal, boolean suspicious, long opnCkpt) implements RslMessage {}
 
-    /// "I lead this ballot, and propose for the slots from this one on."
+    /// Announces that a leader starts proposing at its truncation point.
     record StartingPhase2(Ballot bal, long logTruncationPoint) implements RslMessage {}
 
-    /// "I have not executed the slots before this one: send me your state."
+    /// Requests an application state that covers the slots before `opn`.
     record AppStateRequest(Ballot bal, long opn) implements RslMessage {}
 
-    /// "This is the state after the slots before this one, decided in ballots up to this one."
+    /// Transfers the application state for the slots before `opn`, decided in ballots up to
+    /// `bal`.
     record AppStateSupply(Ballot bal, long opn, Application.State app) implements RslMessage {}
 }

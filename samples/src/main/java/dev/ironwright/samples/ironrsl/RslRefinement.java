@@ -4,12 +4,11 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
-/// Why clients may take all replicas for one machine.
+/// The refinement mapping from IronRSL to a single state machine, [RslSpec].
 public interface RslRefinement {
 
-    /// The machine executes a slot's batch when a quorum has voted for it, and for all before.
-    ///
-    /// One vote may fill a gap, so that several slots follow at once.
+    /// Maps the replicas to one state machine that has executed all consecutively chosen
+    /// batches. A vote that fills a gap may correspond to several specification steps.
     record RefinesRslSpec(Packets<Message2b> votes, Bounds bounds)
             implements Refinement<RslSpec.State> {
         @Override
@@ -39,7 +38,7 @@ public interface RslRefinement {
         }
     }
 
-    /// A reply that was sent is one that the machine has given.
+    /// Every reply sent was produced by the abstract state machine.
     record ReplySentIsAllowed(Packet<MessageReply> sent, RslSpec.State machine)
             implements Invariant {
         @Override
@@ -50,7 +49,7 @@ public interface RslRefinement {
         }
     }
 
-    /// A request that the machine has executed was sent to a replica by its client.
+    /// Every request that the abstract state machine has executed was sent by its client.
     record ExecutedRequestWasSent(RslSpec.State machine, Packets<MessageRequest> sent)
             implements Invariant {
         @Override

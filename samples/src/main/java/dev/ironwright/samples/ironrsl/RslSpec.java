@@ -7,11 +7,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// One machine, which executes batches of requests and remembers what was asked and answered. A request
-/// may be executed more than once, unless clients are remembered.
+/// The specification of IronRSL: a single state machine that executes batches of requests.
+///
+/// A request may execute more than once unless `rememberedClients` enables deduplication.
 public final class RslSpec implements Specification<RslSpec.Bounds> {
 
-    /// What clients may ask for, and how much at once.
+    /// The application, workload and batch size that the specification explores.
     public record Bounds(
             @Default("counter") Application application,
             @Default("1") @Range(min = 0, max = 3) int clients,
@@ -69,7 +70,7 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
         return new Setup().shared(initial(app));
     }
 
-    /// The machine executes a batch. Several requests in one step are not seen apart.
+    /// The state machine executes a batch atomically.
     record ExecuteBatch(RequestBatch batch) implements SharedAction<State> {
         @Override
         public Outcome<State> step(State shared) {

@@ -7,7 +7,8 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// The scheduler's actions 1 to 9; action 0, to process a packet, is [MessageHandlers].
+/// A replica's actions that need no packet, numbered 1 to 9 as in IronFleet's scheduler. Action
+/// 0 is in [MessageHandlers].
 public interface SchedulerActions {
 
     /// Action 1: the leader of a new view starts its ballot.
@@ -47,8 +48,9 @@ public interface SchedulerActions {
         }
     }
 
-    /// Action 3: the leader proposes a batch for the next slot: the one that it was told of, or,
-    /// when there is none, its own, if it is full, has waited long enough or must fill a gap.
+    /// Action 3: the leader proposes for the next slot. It uses the batch reported in the
+    /// promises, if any. Otherwise it proposes a new batch once that is full, has timed out or
+    /// must fill a gap.
     record MaybeNominateValueAndSend2a(@Now long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override
@@ -94,7 +96,8 @@ public interface SchedulerActions {
         }
     }
 
-    /// Action 4: the log begins with the slot that a quorum is known to have reached.
+    /// Action 4: a replica truncates its log to the slot that a quorum is known to have
+    /// reached.
     record TruncateLogBasedOnCheckpoints(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -161,7 +164,8 @@ public interface SchedulerActions {
         }
     }
 
-    /// Action 7: when the epoch is over, a replica suspects the view or starts a new epoch.
+    /// Action 7: on a view timeout, a replica suspects the leader if a request is overdue, and
+    /// restarts the timer.
     record CheckForViewTimeout(@Now long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override
@@ -202,7 +206,7 @@ public interface SchedulerActions {
         }
     }
 
-    /// Action 9: a replica tells where it is.
+    /// Action 9: a replica broadcasts a heartbeat.
     record MaybeSendHeartbeat(@Now @In("heartbeatTimes") long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override

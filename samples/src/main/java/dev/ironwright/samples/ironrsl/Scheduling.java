@@ -4,17 +4,18 @@ import dev.ironwright.protocols.Outcome;
 
 import java.util.function.Supplier;
 
-/// In which order a replica takes its ten actions.
+/// The order in which a replica runs its ten actions.
 public enum Scheduling {
-    /// Any action at any time. What a round-robin scheduler can do, this one can do.
+    /// Any enabled action may run. This includes all round-robin behaviors.
     FREE,
-    /// IronFleet's: one action after the other, also where it finds nothing to do.
+    /// IronFleet's scheduler: actions run in a fixed cycle, and a disabled action uses up its
+    /// turn.
     ROUND_ROBIN;
 
     /// How many actions a replica has.
     static final int ACTIONS = 10;
 
-    /// What the action with this index does, if it is its turn.
+    /// Runs an action if the scheduler allows it.
     Outcome<Replica> turn(int action, Replica self, Supplier<Outcome<Replica>> step) {
         return switch (this) {
             case FREE -> step.get();
@@ -25,7 +26,7 @@ public enum Scheduling {
         };
     }
 
-    /// An action that finds nothing to do is over, too.
+    /// Advances to the next action, even if this one was disabled.
     private static Outcome<Replica> advancing(Replica self, Outcome<Replica> outcome) {
         int next = (self.nextActionIndex() + 1) % ACTIONS;
         return switch (outcome) {

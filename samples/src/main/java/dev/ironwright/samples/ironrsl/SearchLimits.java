@@ -6,7 +6,7 @@ import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 import dev.ironwright.samples.ironrsl.SchedulerActions.*;
 
-/// Which steps the bounds leave out. None of this is a rule of the protocol.
+/// Step constraints that bound the search. They are not part of the protocol.
 public interface SearchLimits {
 
     /// Replicas that have stopped before the start do nothing.
@@ -22,7 +22,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Only acceptors hear of new ballots.
+    /// Delivers 1a messages only to the replicas listed in `acceptors`.
     record Promising(Change<Replica> replica, Packet<Message1a> packet, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -36,7 +36,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Only acceptors hear proposals.
+    /// Delivers 2a messages only to the replicas listed in `acceptors`.
     record Voting(Change<Replica> replica, Packet<Message2a> packet, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -50,7 +50,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Only learners hear votes.
+    /// Delivers votes only to the replicas listed in `learners`.
     record Learning(Change<Replica> replica, Packet<Message2b> packet, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -64,7 +64,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Leaders propose for the first slots alone.
+    /// Limits proposals to the first `slots` log slots.
     record FewSlots(MaybeNominateValueAndSend2a action, Change<Replica> leader, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -78,7 +78,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Epochs end at some replicas alone.
+    /// Allows view timeouts only at the replicas listed in `timeouts`.
     record Timeouts(CheckForViewTimeout action, Change<Replica> replica, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -92,7 +92,7 @@ public interface SearchLimits {
         }
     }
 
-    /// The last view is never left.
+    /// Limits the number of view changes to `viewChanges`.
     record FewViews(CheckForQuorumOfViewSuspicions action, Change<Replica> replica, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -106,7 +106,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Some replicas send heartbeats.
+    /// Allows heartbeats only from the replicas listed in `heartbeats`.
     record Heartbeats(MaybeSendHeartbeat action, Change<Replica> replica, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -120,7 +120,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Heartbeats are sent when somebody can learn something from them.
+    /// Prunes heartbeats that carry no new information.
     record IdleHeartbeats(MaybeSendHeartbeat action, Change<Replica> replica, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -134,7 +134,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Clients send few requests.
+    /// Limits the number of requests per client to `requests`.
     record FewRequests(SendRequest action, Change<Client> client, Bounds bounds)
             implements StepConstraint {
         @Override
@@ -148,7 +148,7 @@ public interface SearchLimits {
         }
     }
 
-    /// Clients may take no note of replies.
+    /// Delivers replies to clients only if `clientsListen` is set.
     record Listening(ReceiveReply action, Bounds bounds) implements StepConstraint {
         @Override
         public boolean holds() {
@@ -161,7 +161,7 @@ public interface SearchLimits {
         }
     }
 
-    /// A round-robin scheduler goes on to the next action where this one is left out.
+    /// Advances the round-robin scheduler past an action that the bounds exclude.
     record PassTurn(@In("passes") int action, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {

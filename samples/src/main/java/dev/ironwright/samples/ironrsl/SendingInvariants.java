@@ -2,11 +2,11 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.*;
 
-/// Who sends what, and who changes what. IronFleet's lemmas, by name; they hold by the way in which
-/// the model is written, so they are about the model and not about what it allows.
+/// Structural invariants on which actions send each message and modify each replica. They are
+/// named after IronFleet's lemmas and hold by construction.
 public interface SendingInvariants {
 
-    /// A step changes one replica, the one whose step it is.
+    /// A step changes at most one replica.
     record ActionThatChangesReplicaIsThatReplicasAction(Change<Replica> one, Change<Replica> other)
             implements StepInvariant {
         @Override
@@ -17,7 +17,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// Under the round-robin scheduler each step is that of the next action.
+    /// The round-robin scheduler advances by exactly one action per step.
     record ActionsAreTakenInTurn(Change<Replica> replica, IronRsl.Bounds bounds)
             implements StepInvariant {
         @Override
@@ -33,7 +33,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// Every replica knows of as many replicas as there are.
+    /// Every acceptor has one checkpoint entry per replica.
     record ReplicaConstantsAllConsistent(At<Replica> replica, IronRsl.Bounds bounds)
             implements Invariant {
         @Override
@@ -43,7 +43,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A 1a is sent by who enters a new view.
+    /// A 1a message is sent only on entering a new view.
     record ActionThatSends1aIsMaybeEnterNewViewAndSend1a(Observer observer) implements Invariant {
         @Override
         public boolean holds() {
@@ -51,7 +51,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A 1b is sent by who processes a 1a.
+    /// A 1b message is sent only in response to a 1a.
     record ActionThatSends1bIsProcess1a(Observer observer) implements Invariant {
         @Override
         public boolean holds() {
@@ -59,7 +59,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A 2a is sent by who nominates a batch.
+    /// A 2a message is sent only by the action that proposes a batch.
     record ActionThatSends2aIsMaybeNominateValueAndSend2a(Observer observer) implements Invariant {
         @Override
         public boolean holds() {
@@ -67,7 +67,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A 2b is sent by who processes a 2a.
+    /// A 2b message is sent only in response to a 2a.
     record ActionThatSends2bIsProcess2a(Observer observer) implements Invariant {
         @Override
         public boolean holds() {
@@ -83,7 +83,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A StartingPhase2 is sent by who enters phase 2.
+    /// A StartingPhase2 message is sent only on entering phase 2.
     record ActionThatSendsStartingPhase2IsMaybeEnterPhase2(Observer observer) implements Invariant {
         @Override
         public boolean holds() {
@@ -91,7 +91,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A state is asked for by who hears that a leader's log begins later.
+    /// A state transfer is requested only in response to StartingPhase2 or a heartbeat.
     record ActionThatSendsAppStateRequestIsProcessStartingPhase2(Observer observer)
             implements Invariant {
         @Override
@@ -100,7 +100,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A state is supplied by who is asked for it.
+    /// Application state is sent only in response to a state transfer request.
     record ActionThatSendsAppStateSupplyIsProcessAppStateRequest(Observer observer)
             implements Invariant {
         @Override
@@ -109,7 +109,7 @@ public interface SendingInvariants {
         }
     }
 
-    /// A request is answered by who executes it, or remembers the answer.
+    /// A reply is sent only on executing a request or from the reply cache.
     record ActionThatSendsReplyIsMaybeExecuteOrReplyFromCache(Observer observer)
             implements Invariant {
         @Override

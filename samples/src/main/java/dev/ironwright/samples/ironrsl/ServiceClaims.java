@@ -6,10 +6,10 @@ import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.history.Sequential;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 
-/// What clients may rely on.
+/// The linearizability guarantee that IronRSL gives its clients.
 public interface ServiceClaims {
 
-    /// The application as one machine, which executes requests one after the other.
+    /// The application's sequential specification, for linearizability checking.
     record OneMachine(Application application) implements Sequential<Application.State, String> {
         @Override
         public Application.State initial() {
@@ -23,8 +23,8 @@ public interface ServiceClaims {
         }
     }
 
-    /// The replicas are to the clients as one machine: each request is executed after it was sent, and
-    /// a reply is what one of its executions gave.
+    /// The client history is linearizable, except that a request may execute more than once
+    /// unless deduplication is enabled.
     @When("recordsHistory")
     record RepliesAreOneMachines(Observer observer, Bounds bounds) implements Linearizable {
         @Override

@@ -2,30 +2,30 @@ package dev.ironwright.samples.ironrsl;
 
 import java.util.ServiceLoader;
 
-/// A state machine of your own: a value that says what a request does to it.
+/// An immutable, user-defined state machine for IronRSL to replicate.
 ///
-/// Replicas execute the same requests in the same order, each for itself. So an answer may depend on
-/// the state and the request, and on nothing else: no time, no chance, no files. A request that fails
-/// changes nothing.
+/// Every replica executes the same requests in the same order. Results must therefore depend
+/// only on the state and the request, not on time, randomness or files. A request that throws
+/// leaves the state unchanged.
 ///
-/// The class has a public constructor without parameters, which makes the first state. Write its full
-/// name into the file in `META-INF/services` that is named like this interface, and
-/// `set.application = custom` into the configuration of the cluster.
+/// A public no-argument constructor must create the initial state. Register the class as a
+/// provider of this interface in `META-INF/services`, and add `set.application = custom` to the
+/// cluster's configuration.
 public interface StateMachine {
 
-    /// Executes one request. This state stays as it is.
+    /// Executes a request without modifying this state.
     Applied apply(String request);
 
-    /// This state as a text, for the disk and for replicas that were away.
+    /// Serializes this state, for snapshots and state transfer.
     String save();
 
-    /// The state that [#save] gave this text for.
+    /// Deserializes a state that [#save] produced.
     StateMachine restore(String saved);
 
-    /// The state after a request, and what its client is answered.
+    /// The next state and the response after executing a request.
     record Applied(StateMachine next, String answer) {}
 
-    /// The first state of the class that is named.
+    /// Returns the initial state of the registered implementation.
     static StateMachine first() {
         return ServiceLoader.load(StateMachine.class, StateMachine.class.getClassLoader())
                 .findFirst()
@@ -35,7 +35,7 @@ public interface StateMachine {
                                         + StateMachine.class.getName()));
     }
 
-    /// The state that was saved as this text.
+    /// Deserializes a state with the registered implementation.
     static StateMachine restored(String saved) {
         return first().restore(saved);
     }

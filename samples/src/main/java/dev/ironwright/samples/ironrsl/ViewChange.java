@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// How far two replicas are on the way from a client's first request, which the leader of the first
-/// view never answers, to the reply of the next leader.
+/// The stages of IronFleet's liveness proof, from a request that the crashed first leader
+/// ignores to the second leader's reply.
 ///
-/// The links are those of IronFleet's proof that every request is answered, in its order.
-///
-/// @param leader leads the second view
-/// @param other the one with which it is a quorum
+/// @param leader the leader of the second view
+/// @param other the replica that forms a quorum with it
 record ViewChange(
         At<Client> client, At<Replica> leader, At<Replica> other, Packets<RslMessage> sent) {
 
@@ -55,7 +53,7 @@ record ViewChange(
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()));
     }
 
-    /// The other one says so, or else that it has gone on to the next view.
+    /// The other replica's heartbeat reports its suspicion or the new view.
     private List<Link> propagation() {
         return List.of(
                 link("both suspect the view", suspects(leader) && suspects(other))

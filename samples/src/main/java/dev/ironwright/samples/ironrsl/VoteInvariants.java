@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/// What proposals, promises and votes say of each other. IronFleet's lemmas, by name.
+/// Invariants that relate proposals, promises and votes, named after IronFleet's lemmas.
 public interface VoteInvariants {
 
-    /// An acceptor has not voted in a ballot that it does not take part in yet.
+    /// An acceptor has no vote in a ballot higher than its promise.
     record CurrentVoteDoesNotExceedMaxBal(At<Replica> acceptor, long opn) implements Invariant {
         @Override
         public boolean holds() {
@@ -23,7 +23,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// One leader proposes one batch for a slot in a ballot.
+    /// At most one batch is proposed per slot and ballot.
     record Messages2aFromSameBallotAndOperationMatch(Packet<Message2a> one, Packet<Message2a> other)
             implements Invariant {
         @Override
@@ -34,7 +34,8 @@ public interface VoteInvariants {
         }
     }
 
-    /// A quorum's 1b's permit a 2a: none of them tells of a vote, or the newest is for its batch.
+    /// Every proposal is justified by a quorum of promises: either they report no vote for the
+    /// slot, or their highest vote is for the proposed batch.
     record Message2aHas1bQuorumPermittingIt(
             Packet<Message2a> sent, Packets<Message1b> promises, Bounds bounds)
             implements Invariant {
@@ -96,7 +97,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// Who has voted for a slot remembers it, or a newer vote, while the slot is in its log.
+    /// An acceptor retains each vote it has sent, or a newer one, until the slot is truncated.
     record Message2bImplicationsForAcceptorState(Packet<Message2b> sent, At<Replica> sender)
             implements Conjunction {
         @Override
@@ -142,7 +143,8 @@ public interface VoteInvariants {
         }
     }
 
-    /// Who has promised keeps the vote that it told of, or has voted in that ballot or a newer one.
+    /// After a promise, an acceptor changes a reported vote only in the promised ballot or a
+    /// higher one.
     record Message1bImplicationsForAcceptorState(
             Packet<Message1b> sent, At<Replica> sender, long opn) implements Invariant {
         @Override
@@ -158,7 +160,8 @@ public interface VoteInvariants {
         }
     }
 
-    /// Who told of no vote for a slot votes for it in that ballot or a newer one, if at all.
+    /// An acceptor whose promise reported no vote for a slot has no vote for it in a lower
+    /// ballot.
     record Message1bWithoutOpnImplicationsFor2b(Packet<Message1b> promise, Packet<Message2b> vote)
             implements Invariant {
         @Override
@@ -171,7 +174,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// Who told of a vote for a slot told of its newest one before that ballot.
+    /// The vote reported in a promise is the acceptor's latest before the promised ballot.
     record Message1bWithOpnImplicationsFor2b(Packet<Message1b> promise, Packet<Message2b> vote)
             implements Invariant {
         @Override
@@ -186,7 +189,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// A promise tells of votes in older ballots.
+    /// A promise reports only votes from lower ballots.
     record Vote1bMessageIsFromEarlierBallot(Packet<Message1b> promise) implements Invariant {
         @Override
         public boolean holds() {
@@ -195,7 +198,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// A promise tells of votes for batches that were proposed.
+    /// A promise reports only votes for proposed batches.
     record Message1bWithOpnImplies2aSent(Packet<Message1b> promise, Packets<Message2a> sent)
             implements Invariant {
         @Override
@@ -205,7 +208,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// What is proposed for a slot after a batch was chosen is that batch.
+    /// Once a batch is chosen for a slot, every higher ballot proposes the same batch.
     record ChosenQuorumAnd2aFromLaterBallotMatchValues(
             Packets<Message2b> votes, Packet<Message2a> sent, Bounds bounds) implements Invariant {
         @Override
@@ -219,7 +222,7 @@ public interface VoteInvariants {
         }
     }
 
-    /// One batch is chosen for a slot, in whatever ballots. This is agreement.
+    /// Agreement: at most one batch is chosen per slot.
     record ChosenQuorumsMatchValue(Packets<Message2b> votes, long opn, Bounds bounds)
             implements Invariant {
         @Override

@@ -1,4 +1,4 @@
-/// IronRSL, IronFleet's replicated state machine library, whole.
+/// A model of IronRSL, IronFleet's Multi-Paxos replicated state machine library.
 @NullMarked
 package dev.ironwright.samples.ironrsl;
 

@@ -7,15 +7,15 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// How far to explore.
+/// The size, workload and faults of the Raft model.
 ///
-/// @param servers how many there are, members or not
-/// @param clients what each client asks for, one request after the other, between semicolons
-/// @param terms the last term in which anybody stands
-/// @param candidates who stands in terms 1, 2, …; in a term beyond the list anybody may
-/// @param crashes how often a server may crash, all together
-/// @param drops how many packets may be lost, as when a connection breaks
-/// @param clocks what a server may read from its clock
+/// @param servers the number of servers, including non-members
+/// @param clients each client's requests, separated by semicolons
+/// @param terms the highest term
+/// @param candidates the only candidate of terms 1, 2, …; later terms allow any server
+/// @param crashes the maximum total number of crashes
+/// @param drops the maximum number of lost packets
+/// @param clocks the possible clock readings
 public record Bounds(
         Parameters parameters,
         @Default("3") @Range(min = 1, max = 9) int servers,
@@ -34,7 +34,6 @@ public record Bounds(
         }
     }
 
-    /// What the client with this index asks for.
     List<String> requests(int client) {
         return Splitter.on(';').trimResults().omitEmptyStrings().splitToList(clients.get(client));
     }
@@ -63,7 +62,7 @@ public record Bounds(
         return parameters.logLength() == 0;
     }
 
-    /// True when this server may stand in this term.
+    /// Returns whether the server may be a candidate in the term.
     boolean mayStand(HostId server, long term) {
         return term <= terms
                 && (term > candidates.size() || candidates.get((int) term - 1) == server.index());

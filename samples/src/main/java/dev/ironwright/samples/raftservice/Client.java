@@ -1,7 +1,7 @@
 package dev.ironwright.samples.raftservice;
 
-/// Makes one request after the other.
+/// A client that sends one request at a time.
 ///
-/// @param number that of its last request, 0 before the first
-/// @param waits whether that one is not answered
+/// @param number the number of its last request, initially 0
+/// @param waits whether that request is pending
 public record Client(long number, boolean waits) {}

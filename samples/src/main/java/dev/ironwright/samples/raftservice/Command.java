@@ -7,28 +7,28 @@ import dev.ironwright.protocols.KeyValueRequest;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a client can ask for, as it writes it.
+/// A parsed client request to the Raft key-value service.
 public sealed interface Command {
 
-    /// `put KEY VALUE`: gives the value that the key had.
+    /// `put KEY VALUE`: writes a key and returns its previous value.
     record Put(String key, String value) implements Command {}
 
-    /// `get KEY`: gives the value of the key.
+    /// `get KEY`: returns the value of a key.
     record Get(String key) implements Command {}
 
-    /// `add N`: the server with this index is to be a member.
+    /// `add N`: makes server N a voting member.
     record Add(int server) implements Command {}
 
-    /// `remove N`: the server with this index is to be no member.
+    /// `remove N`: removes server N from the voting members.
     record Remove(int server) implements Command {}
 
-    /// Anything else.
+    /// A request that could not be parsed.
     record Unknown(String text) implements Command {}
 
     /// A request with a binary key or value.
     record Binary(KeyValueRequest request) implements Command {}
 
-    /// The values after a command, and its result.
+    /// The store's contents after a command, and the command's result.
     record Done(Map<String, String> values, String result) {}
 
     static Command of(String text) {
@@ -53,7 +53,7 @@ public sealed interface Command {
         return this instanceof Add || this instanceof Remove;
     }
 
-    /// Executes it on these values. A change of members that comes here is one that cannot be.
+    /// Executes the command. Only invalid membership changes reach this method.
     default Done execute(Map<String, String> values) {
         return switch (this) {
             case Put(var key, var value) ->

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-/// Who the members are, from some place in the log on.
+/// The set of voting members, effective from a log index.
 public record Configuration(long index, Set<HostId> members) {
 
     public Configuration {
@@ -29,7 +29,7 @@ public record Configuration(long index, Set<HostId> members) {
         return 2 * members.stream().filter(servers::contains).count() > members.size();
     }
 
-    /// What more than half of the members have reached, at least.
+    /// Returns the highest value that a majority of the members has reached.
     long reachedByMajority(ToLongFunction<HostId> reached) {
         List<Long> all = members.stream().map(reached::applyAsLong).sorted().toList();
         return all.get((all.size() - 1) / 2);

@@ -13,7 +13,7 @@ import dev.ironwright.samples.raftservice.RaftMessage.VoteGranted;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// How a term gets its leader, or none.
+/// Raft's leader election actions, including pre-vote.
 public interface Elections {
 
     private static Set<HostId> plus(Set<HostId> votes, HostId voter) {
@@ -21,7 +21,7 @@ public interface Elections {
                 .collect(ImmutableSortedSet.toImmutableSortedSet(HostId::compareTo));
     }
 
-    /// Stands for the next term, and asks the other members for their votes.
+    /// Becomes a candidate in the next term and requests votes.
     private static Outcome<Server> standing(Server self, Local at) {
         var next =
                 self.hearing(self.term() + 1)
@@ -35,7 +35,7 @@ public interface Elections {
                         new RequestVote(next.term(), log.last(), log.lastTerm()));
     }
 
-    /// A member has heard of no leader for too long. It stands, or asks first if it would be elected.
+    /// A member's election timeout expires, and it starts an election or a pre-vote.
     record StartElection(@Now @In("clocks") long now, Parameters parameters)
             implements HostAction<Server> {
         @Override
@@ -55,7 +55,8 @@ public interface Elections {
         }
     }
 
-    /// A server that hears of no leader either says whether it would vote.
+    /// A server grants a pre-vote if it has no active leader and the requester's log is up to
+    /// date.
     record GrantPreVote(@Now @In("clocks") long now) implements Receive<Server, RequestPreVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestPreVote> in, Local at) {
@@ -70,7 +71,7 @@ public interface Elections {
         }
     }
 
-    /// A majority would vote for the server: it stands.
+    /// A server counts a pre-vote, and starts an election once it has a majority.
     record CountPreVote() implements Receive<Server, PreVoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Packet<PreVoteGranted> in, Local at) {
@@ -82,8 +83,8 @@ public interface Elections {
         }
     }
 
-    /// A server votes, unless it has voted in this term or has the better log. It need not be a
-    /// member, nor the candidate: the log that says so may be older than the candidate's.
+    /// A server grants its vote unless it has voted in this term or has a newer log. Membership
+    /// is not checked, because the voter's configuration may be outdated.
     record GrantVote(@Now @In("clocks") long now, Parameters parameters)
             implements Receive<Server, RequestVote> {
         @Override
@@ -98,7 +99,7 @@ public interface Elections {
         }
     }
 
-    /// A majority has voted for the candidate: it leads.
+    /// A candidate counts a vote, and becomes leader once it has a majority.
     record CountVote() implements Receive<Server, VoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Packet<VoteGranted> in, Local at) {

@@ -13,13 +13,13 @@ import java.util.Set;
 /// @param term the term of the leader who appended it
 public record Entry(long term, Content content) {
 
-    /// What an entry says.
+    /// The payload of a log entry.
     public sealed interface Content {}
 
-    /// A term begins. A leader knows what is committed when its first entry is.
+    /// The no-op entry that a new leader appends in order to learn the commit index.
     public record Begin() implements Content {}
 
-    /// What a client asked for.
+    /// A log entry created for a client request.
     public sealed interface Asked extends Content {
 
         HostId client();
@@ -27,10 +27,10 @@ public record Entry(long term, Content content) {
         long number();
     }
 
-    /// The state machine is to do this.
+    /// A client command for the state machine.
     public record Execute(HostId client, long number, String text) implements Asked {}
 
-    /// From this entry on these servers are the members.
+    /// A membership change, which takes effect as soon as it is appended.
     public record Members(HostId client, long number, Set<HostId> members) implements Asked {
 
         public Members {

@@ -4,10 +4,10 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.raftservice.Part.Leader;
 import dev.ironwright.samples.raftservice.RaftMessage.InstallSnapshot;
 
-/// What can happen, and should.
+/// Reachability goals that show the check exercises reads, membership changes and snapshots.
 interface Goals {
 
-    /// A client has made all its requests and is answered.
+    /// A client has received replies to all its requests.
     record AllAnswered(At<Client> client, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -16,7 +16,7 @@ interface Goals {
         }
     }
 
-    /// A client has read.
+    /// A client has completed a read.
     @When("reads")
     record ReadIsAnswered(Observer observer) implements Reachable {
         @Override
@@ -27,7 +27,7 @@ interface Goals {
         }
     }
 
-    /// Something is committed that would not be without a server that was added.
+    /// An entry is committed by a majority that depends on a newly added server.
     @When("adds")
     record AddedServerHelps(At<Server> leader, Bounds bounds) implements Reachable {
         @Override
@@ -48,7 +48,7 @@ interface Goals {
         }
     }
 
-    /// A leader has committed that it is no member any more.
+    /// A leader has committed its own removal.
     @When("removes")
     record LeaderRemovesItself(At<Server> leader) implements Reachable {
         @Override
@@ -61,7 +61,7 @@ interface Goals {
         }
     }
 
-    /// A server lacks what the leader has forgotten.
+    /// A leader sends a snapshot to a follower that needs compacted entries.
     @When("forgets")
     record SnapshotIsSent(Packet<InstallSnapshot> sent) implements Reachable {
         @Override

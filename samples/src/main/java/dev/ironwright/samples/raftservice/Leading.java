@@ -12,12 +12,12 @@ import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What follows at once from what a leader has heard.
+/// Leader logic shared by several actions: appending, committing and replying to clients.
 final class Leading {
 
     private Leading() {}
 
-    /// A new leader appends an entry of its term, and says at the next chance that it leads.
+    /// Becomes leader, appends a no-op entry and schedules an immediate heartbeat.
     static Outcome<Server> begin(Server self, Local at) {
         var progress = new Progress(self.log().last() + 1, 0, 0);
         var leader = new Leader(Maps.toMap(at.peers(), _ -> progress), 0, List.of());
@@ -28,8 +28,7 @@ final class Leading {
         return settle(self.with(self.log().plus(new Entry(self.term(), content))), at);
     }
 
-    /// What a majority has is committed, applied and answered. A leader that has thereby removed
-    /// itself does not lead on.
+    /// Commits, applies and replies to the entries on a majority. Steps down if it was removed.
     static Outcome<Server> settle(Server self, Local at) {
         var next = self.committing(committed(self));
         var replies = replies(self, next);
@@ -37,7 +36,8 @@ final class Leading {
         return answerReads(next, replies);
     }
 
-    /// Up to where the log is committed. Entries of older terms count with one of this term only.
+    /// Returns the commit index. Earlier terms' entries commit only with one of the current
+    /// term.
     private static long committed(Server self) {
         var log = self.log();
         long copied =
@@ -59,8 +59,7 @@ final class Leading {
         return replies;
     }
 
-    /// Reads whose round a majority has answered: no newer leader had committed anything when they
-    /// came, and whatever was committed then is applied.
+    /// Serves the reads for which a majority has confirmed leadership since they arrived.
     private static Outcome<Server> answerReads(Server self, List<Outcome.Send> replies) {
         var leader = self.leader();
         if (!self.knowsWhatIsCommitted()) return answering(self, replies);

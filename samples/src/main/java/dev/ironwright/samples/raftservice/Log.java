@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A server's log. Entries count from 1; the first ones may be forgotten, when they were applied.
+/// A Raft log, indexed from 1. A prefix of applied entries may be compacted.
 ///
-/// @param base the place of the last entry that is forgotten, or 0
+/// @param base the index of the last compacted entry, or 0
 /// @param baseTerm the term of that entry, or 0
-/// @param entries those after it
-/// @param configurations who the members are: at the base, and from each entry on that changes them
+/// @param entries the entries after `base`
+/// @param configurations the membership at `base` and after each later change
 public record Log(
         long base, long baseTerm, List<Entry> entries, List<Configuration> configurations) {
 
@@ -29,7 +29,7 @@ public record Log(
         return new Log(0, 0, List.of(), List.of(new Configuration(0, members)));
     }
 
-    /// The log after a snapshot, with all before it forgotten.
+    /// Returns an empty log that starts after a snapshot.
     static Log after(Snapshot snapshot) {
         return new Log(
                 snapshot.index(), snapshot.term(), List.of(), List.of(snapshot.configuration()));
@@ -43,7 +43,7 @@ public record Log(
         return termAt(last());
     }
 
-    /// The term of the entry at this place, which is not forgotten, or the last that is.
+    /// Returns the term at an index, which must be at least `base`.
     long termAt(long index) {
         return index == base ? baseTerm : at(index).term();
     }
@@ -52,19 +52,18 @@ public record Log(
         return entries.get((int) (index - base - 1));
     }
 
-    /// The entries after this place, which is not forgotten.
+    /// Returns the entries after an index, which must be at least `base`.
     List<Entry> after(long index) {
         return IntStream.range((int) (index - base), entries.size())
                 .mapToObj(entries::get)
                 .toList();
     }
 
-    /// The members, which they are as soon as an entry says so, whether it is committed or not.
+    /// Returns the latest configuration, committed or not.
     Configuration configuration() {
         return configurations.getLast();
     }
 
-    /// The members as of this place.
     Configuration configurationAt(long index) {
         return configurations.reversed().stream()
                 .filter(it -> it.index() <= index)
@@ -84,7 +83,7 @@ public record Log(
         return Stream.concat(configurations.stream(), Stream.of(next)).toList();
     }
 
-    /// The log without what is after this place.
+    /// Removes the entries after an index.
     private Log upTo(long index) {
         return new Log(
                 base,
@@ -93,7 +92,7 @@ public record Log(
                 configurations.stream().filter(it -> it.index() <= index).toList());
     }
 
-    /// The log without what is before and at this place.
+    /// Compacts the entries up to and including an index.
     Log forgetting(long index) {
         var known =
                 Stream.concat(
@@ -102,15 +101,14 @@ public record Log(
         return new Log(index, termAt(index), after(index), known.toList());
     }
 
-    /// Whether the leader's entries follow on what is here. What is forgotten was committed, so the
-    /// leader has it too.
+    /// Raft's consistency check. Compacted entries are committed, so they match the leader's.
     boolean precedes(AppendEntries append) {
         return append.previous() <= last()
                 && (append.previous() < base || termAt(append.previous()) == append.previousTerm());
     }
 
-    /// The last place before these entries where the log may be the leader's: the terms of its entries
-    /// never go down.
+    /// Returns the highest earlier index that could match the leader's log, given that terms
+    /// never decrease.
     long before(AppendEntries append) {
         long index = Math.min(last(), append.previous() - 1);
         while (index > base && termAt(index) > append.previousTerm()) {
@@ -119,7 +117,7 @@ public record Log(
         return index;
     }
 
-    /// The log with the leader's entries. Another entry in the place of one goes, with all after it.
+    /// Appends the leader's entries, truncating the log at the first conflict.
     Log copying(AppendEntries append) {
         var next = this;
         for (long index = Math.max(base, append.previous()) + 1; index <= append.last(); index++) {
@@ -134,13 +132,12 @@ public record Log(
         return next;
     }
 
-    /// Whether this log ends no earlier than one that ends like this.
+    /// Returns whether this log is strictly more up to date than one with the given last entry.
     boolean isNewerThan(long lastIndex, long lastTerm) {
         return lastTerm() > lastTerm || lastTerm() == lastTerm && last() > lastIndex;
     }
 
-    /// Whether the logs are the same up to the last place where both have an entry of one term, as
-    /// far as neither has forgotten it.
+    /// Checks the Log Matching property on the entries that neither log has compacted.
     boolean matches(Log other) {
         boolean same = false;
         for (long index = Math.min(last(), other.last());
@@ -152,7 +149,8 @@ public record Log(
         return true;
     }
 
-    /// Whether this log has what that server knows to be committed, as far as neither has forgotten it.
+    /// Returns whether this log contains the other server's committed entries, ignoring
+    /// compacted ones.
     boolean hasCommitted(Server other) {
         if (last() < other.commitIndex()) return false;
         for (long index = Math.max(base, other.log().base) + 1;

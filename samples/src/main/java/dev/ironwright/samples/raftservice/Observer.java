@@ -5,7 +5,7 @@ import dev.ironwright.protocols.history.History;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 import dev.ironwright.samples.raftservice.RaftMessage.Request;
 
-/// Notes what clients ask, and hear of the map.
+/// Ghost state that records the client history for linearizability checking.
 public record Observer(History history) implements Ghost<Observer> {
 
     @Override

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-/// What a server is in its term.
+/// A server's Raft role in the current term, with that role's volatile state.
 public sealed interface Part {
 
-    /// Does what a leader says, if there is one.
+    /// A server that replicates the leader's log.
     record Follower() implements Part {}
 
-    /// Asks whether it would be elected.
+    /// A server that is collecting pre-votes before it starts an election.
     ///
-    /// @param votes who has said yes, itself included
+    /// @param votes the servers that granted one, including itself
     record PreCandidate(Set<HostId> votes) implements Part {
 
         public PreCandidate {
@@ -29,9 +29,9 @@ public sealed interface Part {
         }
     }
 
-    /// Stands for election.
+    /// A server that is collecting votes in an election.
     ///
-    /// @param votes who has voted for it, itself included
+    /// @param votes the servers that voted for it, including itself
     record Candidate(Set<HostId> votes) implements Part {
 
         public Candidate {
@@ -39,10 +39,11 @@ public sealed interface Part {
         }
     }
 
-    /// Leads. All other servers get the log, members or not, so that whoever is added has it.
+    /// A leader's state. It also replicates to non-members, so that they are current when
+    /// added.
     ///
-    /// @param round how many rounds of heartbeats it has begun for reads
-    /// @param reads what it has not answered yet
+    /// @param round the latest heartbeat round started to confirm reads
+    /// @param reads the pending reads
     record Leader(Map<HostId, Progress> others, long round, List<Read> reads) implements Part {
 
         public Leader {
@@ -50,7 +51,7 @@ public sealed interface Part {
             reads = List.copyOf(reads);
         }
 
-        /// What it is sure that more than half of the members have, when it has this itself.
+        /// Returns the highest value that a majority has reached, using `own` for the leader.
         long reachedByMajority(Configuration members, long own, ToLongFunction<Progress> reached) {
             return members.reachedByMajority(
                     host -> others.containsKey(host) ? reached.applyAsLong(progress(host)) : own);
@@ -90,7 +91,7 @@ public sealed interface Part {
             return new Leader(others, round + 1, reads);
         }
 
-        /// True when the logs of these, as far as they are others, go up to this place.
+        /// Returns whether these followers have replicated the log up to an index.
         boolean hasCaughtUp(Set<HostId> servers, long index) {
             return others.entrySet().stream()
                     .filter(it -> servers.contains(it.getKey()))
@@ -103,11 +104,11 @@ public sealed interface Part {
         }
     }
 
-    /// What a leader knows of another server.
+    /// A leader's replication progress for one follower.
     ///
-    /// @param next the place of the next entry to send to it
-    /// @param match up to this place its log is the leader's
-    /// @param round the last round of heartbeats that it has answered
+    /// @param next the index of the next entry to send (nextIndex)
+    /// @param match the highest index known to be replicated (matchIndex)
+    /// @param round the last heartbeat round acknowledged
     record Progress(long next, long match, long round) {
 
         Progress sent(long last) {
@@ -119,14 +120,13 @@ public sealed interface Part {
                     Math.max(next, index + 1), Math.max(match, index), Math.max(round, answered));
         }
 
-        /// It lacked something, and was sent what goes up to this place.
+        /// Resets `next` after resending the entries up to `last`.
         Progress sentAgain(long last) {
             return new Progress(last + 1, match, round);
         }
     }
 
-    /// A read that waits for its answer.
-    ///
-    /// @param round the round of heartbeats which shows that no newer leader was there when it came
+    /// A read that is pending until a majority confirms the leader in the given heartbeat
+    /// round.
     record Read(HostId client, long number, String key, long round) {}
 }

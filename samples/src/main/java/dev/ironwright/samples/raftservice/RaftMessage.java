@@ -4,45 +4,43 @@ import dev.ironwright.protocols.Message;
 
 import java.util.List;
 
-/// What clients and servers tell each other.
+/// The messages that Raft servers and clients exchange.
 public sealed interface RaftMessage extends Message {
 
-    /// A client asks for something.
-    ///
-    /// @param number grows by one with each request of the client
+    /// A client's command, with an increasing sequence number.
     record Request(long number, String command) implements RaftMessage {}
 
-    /// A server answers a client's request.
+    /// The result of the client request with this sequence number.
     record Reply(long number, String result) implements RaftMessage {}
 
-    /// "Would you vote for me after this term? My log ends at this place, with an entry of this term."
+    /// Requests a pre-vote for the term after `term`, giving the sender's last log index and
+    /// term.
     record RequestPreVote(long term, long lastIndex, long lastTerm) implements RaftMessage {}
 
-    /// "I would."
+    /// Grants a pre-vote.
     record PreVoteGranted(long term) implements RaftMessage {}
 
-    /// "Vote for me in this term."
+    /// Requests a vote in an election, giving the candidate's last log index and term.
     record RequestVote(long term, long lastIndex, long lastTerm) implements RaftMessage {}
 
-    /// "I vote for you."
+    /// Grants a vote in an election.
     record VoteGranted(long term) implements RaftMessage {}
 
-    /// What only a leader says.
+    /// A replication message, which only a leader sends.
     sealed interface FromLeader extends RaftMessage {
 
         long term();
 
-        /// The place up to which the log of a server that has done this is the leader's.
+        /// Returns the last log index that the message covers.
         long last();
     }
 
-    /// "I lead; after the entry of this term at this place, have these."
+    /// Replicates log entries to a follower. Without entries, it is a heartbeat.
     ///
-    /// @param previous a place in the leader's log, or 0
-    /// @param previousTerm the term of the entry there, or 0
-    /// @param entries may be none: then this is a heartbeat
-    /// @param commitIndex up to this place the leader knows its log to be committed
-    /// @param round in which round of heartbeats this is sent
+    /// @param previous the index before the first entry, or 0
+    /// @param previousTerm the term at that index, or 0
+    /// @param commitIndex the leader's commit index
+    /// @param round the heartbeat round, used to confirm reads
     record AppendEntries(
             long term,
             long previous,
@@ -62,7 +60,7 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// "I lead; I have forgotten the entries that you lack, but this is what they lead to."
+    /// Sends a snapshot to a follower that needs entries the leader has compacted.
     record InstallSnapshot(long term, Snapshot snapshot, long round) implements FromLeader {
         @Override
         public long last() {
@@ -70,9 +68,9 @@ public sealed interface RaftMessage extends Message {
         }
     }
 
-    /// "My log is yours up to this place."
+    /// Acknowledges that the follower's log matches the leader's up to `index`.
     record Appended(long term, long index, long round) implements RaftMessage {}
 
-    /// "I lack the entry before those. Try what comes after this place."
+    /// Rejects AppendEntries after a log mismatch. The leader should retry after `index`.
     record Refused(long term, long index) implements RaftMessage {}
 }

@@ -10,12 +10,12 @@ import dev.ironwright.samples.raftservice.RaftMessage.Request;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Servers keep one map for their clients, while servers come and go.
+/// A replicated key-value service on Raft, with membership changes.
 ///
-/// Raft after Ongaro's dissertation "Consensus: Bridging Theory and Practice" (2014): chapter 3,
-/// members that change one at a time (4.1 to 4.3, with the correction of 2015), snapshots (5),
-/// clients whose requests are applied once (6.3), reads without an entry in the log (6.4), and votes
-/// that are asked for before a term begins (9.6). Each action is what a running server does.
+/// It follows Ongaro's dissertation "Consensus: Bridging Theory and Practice" (2014): basic
+/// Raft (chapter 3), single-server membership changes (4.1 to 4.3, with the correction of
+/// 2015), snapshots (5), client sessions (6.3), reads that bypass the log (6.4) and pre-vote
+/// (9.6). Generated servers run the same actions.
 @KeyValueService
 @Replicated(Replacement.class)
 public final class RaftService
@@ -48,7 +48,7 @@ public final class RaftService
         return Server.startingWith(members);
     }
 
-    /// Terms end somewhere, and in each of them may stand who the bounds say.
+    /// Limits elections to the terms and candidates that the bounds allow.
     record StandsInTurn(Change<Server> server, Bounds bounds) implements StepConstraint {
         @Override
         public boolean holds() {
@@ -64,7 +64,7 @@ public final class RaftService
         }
     }
 
-    /// Who waits to hear if it would be elected could ask again for ever.
+    /// Prunes repeated pre-vote requests, which would make the state space infinite.
     record AsksOnce(Elections.StartElection action, Change<Server> server)
             implements StepConstraint {
         @Override
@@ -78,7 +78,7 @@ public final class RaftService
         }
     }
 
-    /// The network may lose everything, so it may be over anywhere.
+    /// Allows termination in any state, because the network may lose every packet.
     record Anywhere() implements Final {
         @Override
         public boolean holds() {

@@ -11,10 +11,10 @@ import dev.ironwright.samples.raftservice.RaftMessage.Refused;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// How the leader's log becomes everybody's.
+/// Raft's log replication, snapshot and compaction actions.
 public interface Replication {
 
-    /// What a leader says to a server that needs the entries from this place on.
+    /// Builds the message for a follower that needs the entries from this index onward.
     private static FromLeader messageFrom(
             long index, Server self, long round, Parameters parameters) {
         var log = self.log();
@@ -28,7 +28,7 @@ public interface Replication {
                 round);
     }
 
-    /// The leader sends each server what it has not sent to it, or says again that it leads.
+    /// The leader sends each server its unsent entries or a heartbeat.
     record SendEntries(@Now @In("clocks") long now, Parameters parameters)
             implements HostAction<Server> {
         @Override
@@ -51,7 +51,7 @@ public interface Replication {
         }
     }
 
-    /// A server copies entries if it has the one before them, and applies what is committed.
+    /// A follower appends entries that match its log, and applies the committed ones.
     record CopyEntries(@Now @In("clocks") long now, Parameters parameters)
             implements Receive<Server, AppendEntries> {
         @Override
@@ -70,7 +70,7 @@ public interface Replication {
         }
     }
 
-    /// A server that lacks what the leader has forgotten takes over what it led to.
+    /// A lagging follower installs the leader's snapshot.
     record InstallState(@Now @In("clocks") long now, Parameters parameters)
             implements Receive<Server, InstallSnapshot> {
         @Override
@@ -88,7 +88,7 @@ public interface Replication {
         }
     }
 
-    /// The leader hears how far a server's log is its own.
+    /// The leader records a follower's acknowledgement and advances the commit index.
     record CountCopies() implements Receive<Server, Appended> {
         @Override
         public Outcome<Server> step(Server self, Packet<Appended> in, Local at) {
@@ -101,7 +101,7 @@ public interface Replication {
         }
     }
 
-    /// The leader hears that a server lacks entries, and sends what follows on what it has.
+    /// The leader resends from an earlier index after a follower rejects its entries.
     record SendAgain(Parameters parameters) implements Receive<Server, Refused> {
         @Override
         public Outcome<Server> step(Server self, Packet<Refused> in, Local at) {
@@ -116,7 +116,7 @@ public interface Replication {
         }
     }
 
-    /// A server forgets old entries that it has applied.
+    /// A server compacts its log by discarding old applied entries.
     record ForgetEntries(Parameters parameters) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {

@@ -10,10 +10,10 @@ import dev.ironwright.samples.raftservice.RaftMessage.Request;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a leader does for clients, and what clients do.
+/// The actions that send, handle and complete client requests in Raft.
 public interface Requests {
 
-    /// The members after this change, if it is one that can be.
+    /// Returns the new membership if the command is a valid change.
     private static Optional<Set<HostId>> changed(Set<HostId> members, Command command, Local at) {
         return switch (command) {
             case Command.Add(int server) when server < at.role().size() ->
@@ -26,7 +26,8 @@ public interface Requests {
         };
     }
 
-    /// The leader does what a client asks for, once. Other servers keep the request until they lead.
+    /// The leader handles a client request, deduplicating retries. Other servers leave it
+    /// queued.
     record ReceiveRequest(Parameters parameters) implements Receive<Server, Request> {
         @Override
         public Outcome<Server> step(Server self, Packet<Request> in, Local at) {
@@ -54,7 +55,7 @@ public interface Requests {
                     .orElseGet(this::stay);
         }
 
-        /// A read needs no entry in the log, but a majority that says: you still lead.
+        /// A read needs no log entry, but a majority must confirm the leader.
         private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
             if (self.leader().isReading(in.source(), number)) return stay();
@@ -77,7 +78,7 @@ public interface Requests {
         }
     }
 
-    /// A client makes its next request, to all servers: it does not know who leads.
+    /// A client broadcasts its next request, because it does not know the leader.
     record Ask(Bounds bounds) implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
@@ -91,7 +92,7 @@ public interface Requests {
         }
     }
 
-    /// A client has its answer.
+    /// A client receives the reply to its pending request.
     record HearReply() implements Receive<Client, Reply> {
         @Override
         public Outcome<Client> step(Client self, Packet<Reply> in, Local at) {

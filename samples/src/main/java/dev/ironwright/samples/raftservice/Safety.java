@@ -8,10 +8,10 @@ import dev.ironwright.samples.raftservice.RaftMessage.FromLeader;
 
 import java.util.Map;
 
-/// What is true at all times, whoever the members are.
+/// Raft's safety properties, which also hold during membership changes.
 public interface Safety {
 
-    /// At most one server leads a term: nobody else has spoken as its leader.
+    /// Each term has at most one leader.
     record ElectionSafety(At<Server> leader, Packet<FromLeader> said) implements Invariant {
         @Override
         public boolean holds() {
@@ -20,7 +20,7 @@ public interface Safety {
         }
     }
 
-    /// Logs with an entry of the same term at the same place are the same up to there.
+    /// If two logs have the same term at an index, they are identical up to that index.
     record LogMatching(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -28,7 +28,7 @@ public interface Safety {
         }
     }
 
-    /// What a server knows to be committed is in the log of every leader of its term or a newer one.
+    /// A server's committed entries are in the log of every leader of the same or a later term.
     record LeaderCompleteness(At<Server> leader, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -38,7 +38,7 @@ public interface Safety {
         }
     }
 
-    /// Servers that have applied equally much have the same state, and answer repeated requests alike.
+    /// Servers with the same applied index have the same values and client sessions.
     record StateMachineSafety(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -48,7 +48,7 @@ public interface Safety {
         }
     }
 
-    /// A leader that has committed its own removal does not lead on.
+    /// A leader steps down once its own removal is committed.
     record RemovedLeaderSteps(At<Server> leader) implements Invariant {
         @Override
         public boolean holds() {
@@ -56,7 +56,7 @@ public interface Safety {
         }
     }
 
-    /// The servers are to clients as one map: each read gives what was put last.
+    /// The client history is linearizable with respect to a key-value map.
     record ActsAsOneMap(Observer observer) implements Linearizable {
         @Override
         public History history() {
@@ -69,7 +69,7 @@ public interface Safety {
         }
     }
 
-    /// A map that executes one command after the other. Who the members are is nothing to it.
+    /// The sequential specification of the store, in which membership changes have no effect.
     record OneMap() implements Sequential<Map<String, String>, Command> {
         @Override
         public Map<String, String> initial() {

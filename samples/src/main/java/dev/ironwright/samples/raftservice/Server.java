@@ -8,12 +8,13 @@ import dev.ironwright.samples.raftservice.Part.Leader;
 import java.util.Optional;
 import java.util.Set;
 
-/// A server. What is committed is applied at once, so the store tells how far the log is committed.
+/// The state of a Raft server. Entries are applied on commit, so the store holds the commit
+/// index.
 ///
-/// @param term the newest term that it has heard of
-/// @param votedFor whom it voted for in that term
-/// @param trustsUntil until then, by its clock, it helps nobody to replace the leader
-/// @param alarm when, by its clock, it asks for votes or, as a leader, says again that it leads
+/// @param term the current term
+/// @param votedFor its vote in that term
+/// @param trustsUntil the local time until which it denies pre-votes
+/// @param alarm the local time of its next election or, for a leader, its next heartbeat
 public record Server(
         long term,
         Optional<HostId> votedFor,
@@ -28,7 +29,6 @@ public record Server(
                 0, Optional.empty(), Log.startingWith(members), Store.EMPTY, new Follower(), 0, 0);
     }
 
-    /// Up to this place it knows its log to be committed.
     long commitIndex() {
         return store.applied();
     }
@@ -37,7 +37,7 @@ public record Server(
         return part instanceof Leader;
     }
 
-    /// What it knows as a leader, which it is.
+    /// Returns the leader state. The server must be a leader.
     Leader leader() {
         return (Leader) part;
     }
@@ -46,7 +46,8 @@ public record Server(
         return leads() && term == inTerm;
     }
 
-    /// As a leader, whether an entry of its own term is committed. Not before does it know what is.
+    /// Returns whether an entry of the current term is committed, so the commit index is
+    /// current.
     boolean knowsWhatIsCommitted() {
         return log.termAt(commitIndex()) == term;
     }
@@ -57,15 +58,15 @@ public record Server(
                 || log.after(commitIndex()).stream().anyMatch(it -> it.answers(client, number));
     }
 
-    /// The server when it has heard of this term: a newer one ends what it was in its own. Who led
-    /// may stand again at once.
+    /// Becomes a follower if the term is newer. A deposed leader may start an election
+    /// immediately.
     Server hearing(long other) {
         if (other <= term) return this;
         long next = leads() ? 0 : alarm;
         return new Server(other, Optional.empty(), log, store, new Follower(), trustsUntil, next);
     }
 
-    /// The server when it has heard from the leader of its term.
+    /// Resets the election timer after a message from the current leader.
     Server following(long now, Local at, Parameters parameters) {
         return new Server(
                 term,
@@ -97,12 +98,12 @@ public record Server(
         return new Server(term, votedFor, log, store, other, trustsUntil, alarm);
     }
 
-    /// What is left after a crash: all that was written to disk.
+    /// Returns the persistent state that survives a crash.
     Server crashed() {
         return with(new Follower());
     }
 
-    /// The server when it has applied its log up to this place.
+    /// Applies the log up to an index.
     Server committing(long index) {
         var next = store;
         while (next.applied() < index) {

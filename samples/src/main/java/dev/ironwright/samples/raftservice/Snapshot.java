@@ -1,8 +1,8 @@
 package dev.ironwright.samples.raftservice;
 
-/// What the entries up to some place lead to, for a server that lacks them.
+/// The store and membership after a committed log prefix, sent to a lagging follower.
 ///
-/// @param term the term of the last of these entries
+/// @param term the term of the last included entry
 public record Snapshot(long term, Configuration configuration, Store store) {
 
     long index() {

@@ -9,13 +9,14 @@ import org.pcollections.TreePMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the entries up to some place lead to: texts under keys, and what clients were answered.
+/// The replicated state machine: a key-value map and the client sessions that deduplicate
+/// requests.
 ///
-/// @param applied the place of the last entry that was applied
-/// @param sessions for each client the newest of its requests that was applied
+/// @param applied the index of the last applied entry
+/// @param sessions each client's latest applied request
 public record Store(long applied, Map<String, String> values, Map<HostId, Session> sessions) {
 
-    /// A request that was applied, and what it gave.
+    /// The number and result of a client's latest applied request.
     public record Session(long number, String result) {}
 
     public Store {
@@ -23,7 +24,7 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
         sessions = persistent(sessions);
     }
 
-    /// The same map, as one that shares with the next what they have in common.
+    /// Converts a map to a persistent one, unless it already is.
     static <K extends Comparable<? super K>, V> TreePMap<K, V> persistent(Map<K, V> map) {
         return map instanceof TreePMap<K, V> shared ? shared : TreePMap.from(map);
     }

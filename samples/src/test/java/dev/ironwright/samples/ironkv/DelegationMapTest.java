@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/// Ranges against a plain map with an entry for every key.
+/// Tests the range-based delegation map against a map with one entry per key.
 class DelegationMapTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 6).boxed().toList();

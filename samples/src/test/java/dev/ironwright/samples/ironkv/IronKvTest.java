@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What was explored whole, and which features take part in it.
+/// Checks IronKV's state counts under several bounds, and that every feature is exercised.
 class IronKvTest {
 
     @Tag("long")

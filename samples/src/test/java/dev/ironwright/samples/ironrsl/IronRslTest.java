@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What was explored whole, within which bounds, and that everything takes part somewhere.
+/// Checks IronRSL's state counts under several bounds, and that every feature is exercised.
 class IronRslTest {
     /// That each of them holds and meets its goals is asked with the seeded bugs.
     @Tag("long")
