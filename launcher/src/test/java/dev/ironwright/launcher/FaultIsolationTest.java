@@ -286,7 +286,9 @@ class FaultIsolationTest {
                 // A truncated UTF-8 sequence counts as one character per byte.
                 var error =
                         client.ask(new byte[] {1, 1, 1, (byte) 0xE2, (byte) 0x82}).exceptionNow();
-                assertTrue(error.toString().contains("characters=5 limit=4"), error::toString);
+                assertTrue(
+                        error.toString().contains("5 characters, and the limit is 4"),
+                        error::toString);
             }
         }
     }

@@ -2,6 +2,8 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.Gson;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -126,7 +128,8 @@ final class AdminService {
             throws IOException {
         switch (in.read()) {
             case STATUS -> {
-                return CompletableFuture.completedFuture(Json.write(status.now()).getBytes(UTF_8));
+                return CompletableFuture.completedFuture(
+                        new Gson().toJson(status.now()).getBytes(UTF_8));
             }
             case READ -> {
                 return read(connection, in.readInt());

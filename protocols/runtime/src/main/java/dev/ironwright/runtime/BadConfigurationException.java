@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-/// A configuration cannot be used. The message names the file and the line, and is for people.
+/// Thrown when a cluster configuration is invalid. The message names the file and line.
 public final class BadConfigurationException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Measures a running cluster: each client asks, waits for the answer, and asks again.
+/// Measures the throughput and latency of a running cluster. The load is closed-loop: each
+/// client sends its next request when it receives a response.
 public final class Benchmark {
 
     private static final Duration FIRST_ANSWER = Duration.ofMinutes(1);
 
-    /// Servers are warm when they have got no faster for so many seconds, by this factor.
+    /// Warm-up ends when throughput has not grown by `FASTER` for this many seconds.
     private static final int STEADY_SECONDS = 3;
 
     private static final double FASTER = 1.05;
@@ -49,19 +51,19 @@ public final class Benchmark {
         this.workload = workload;
     }
 
-    /// How much to ask.
+    /// The concurrency and duration of a benchmark.
     ///
-    /// @param clients how many requests are under way at any time
-    /// @param connections how many connections to each server the clients share
-    /// @param warmUp how long to ask at most until the servers get no faster; then it is measured
-    /// @param time how long to measure
+    /// @param clients the number of requests in flight
+    /// @param connections the number of connections to each server, shared by the clients
+    /// @param warmUp the maximum time to wait for throughput to stabilize
+    /// @param time the measurement period
     public record Load(int clients, int connections, Duration warmUp, Duration time) {}
 
-    /// What was measured.
+    /// The throughput, latency and server resource usage measured by a benchmark. Resource
+    /// usage is available only if every server has a status page on this machine.
     ///
-    /// @param serverMicrosPerRequest processor time of all servers together; absent, as the next, when
-    ///     not every server has a status page on this machine
-    /// @param serverMegabytes the memory of all servers at the end
+    /// @param serverMicrosPerRequest the CPU time per request, summed over all servers
+    /// @param serverMegabytes the total resident memory of the servers at the end
     public record Result(
             double requestsPerSecond,
             double p50Millis,
@@ -69,12 +71,12 @@ public final class Benchmark {
             Optional<Double> serverMicrosPerRequest,
             Optional<Double> serverMegabytes) {
 
-        /// One object, for programs.
+        /// Formats the result as a JSON object.
         public String json() {
             return new Gson().toJson(figures());
         }
 
-        /// A line a figure, for people.
+        /// Formats the result with one measurement per line.
         public String text() {
             var text = new StringBuilder();
             figures().forEach((name, value) -> text.append("%-24s %s%n".formatted(name, value)));
@@ -98,9 +100,9 @@ public final class Benchmark {
         }
     }
 
-    /// Asks a running cluster for a time, with one thread however many clients there are.
+    /// Runs a workload against a cluster. All clients share one thread.
     ///
-    /// @throws TimeoutException when the cluster does not answer at all
+    /// @throws TimeoutException if the cluster does not respond to the first requests
     public static Result run(
             HostCode code, ClusterConfiguration configuration, Workload workload, Load load)
             throws IOException, InterruptedException, TimeoutException {
@@ -117,14 +119,16 @@ public final class Benchmark {
         }
     }
 
-    /// Waits until each client has an answer: what follows then finds all connections made.
+    /// Waits for one response per client, so that connection setup is not measured.
     private void connectAll() throws InterruptedException, TimeoutException {
         var answers = new CompletableFuture<?>[clients.size()];
         Arrays.setAll(answers, i -> clients.get(i).ask(workload.next(random)));
         try {
             var _ = CompletableFuture.allOf(answers).get(FIRST_ANSWER.toNanos(), NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a request failed: " + e.getCause(), e);
+            throw new IllegalStateException(
+                    "a request failed: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
         }
     }
 
@@ -155,7 +159,7 @@ public final class Benchmark {
                 after.map(use -> use.residentBytes() / BYTES_PER_MEGABYTE));
     }
 
-    /// Servers that have just begun are slow until their code is compiled.
+    /// Waits for JIT compilation in the servers to settle.
     private void warmUp(Duration most) throws InterruptedException {
         long best = 0;
         int steady = 0;

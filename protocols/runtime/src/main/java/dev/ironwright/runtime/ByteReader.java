@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Reads what a [ByteWriter] wrote, and refuses what it could not have written.
+/// Decodes the variable-length binary format of [ByteWriter], and rejects malformed input.
 final class ByteReader {
 
     private final ByteBuffer bytes;
@@ -31,16 +31,14 @@ final class ByteReader {
                 return number;
             }
         }
-        throw new IOException("a number has more than ten bytes");
+        throw new IOException("a variable-length integer exceeds ten bytes");
     }
 
-    /// Four bytes.
     int readFixedInt() throws IOException {
         need(4);
         return bytes.getInt();
     }
 
-    /// Eight bytes.
     long readLong() throws IOException {
         need(8);
         return bytes.getLong();
@@ -49,7 +47,7 @@ final class ByteReader {
     int readInt() throws IOException {
         long number = readNumber();
         if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new IOException("a number is out of range: number=" + number);
+            throw new IOException("expected a non-negative 32-bit integer, but found " + number);
         }
         return (int) number;
     }
@@ -69,7 +67,8 @@ final class ByteReader {
     private void need(int length) throws IOException {
         if (bytes.remaining() < length) {
             throw new IOException(
-                    "bytes are missing: wanted=%d left=%d".formatted(length, bytes.remaining()));
+                    "the data is truncated: expected %d more bytes but found %d"
+                            .formatted(length, bytes.remaining()));
         }
     }
 }

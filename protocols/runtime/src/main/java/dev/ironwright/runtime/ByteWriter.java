@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Bytes that grow. Numbers are written in as few bytes as they need, seven bits in each.
+/// A growable byte buffer that encodes numbers as varints, with seven bits per byte.
 final class ByteWriter {
 
     private byte[] bytes;
@@ -43,7 +43,7 @@ final class ByteWriter {
         return this;
     }
 
-    /// Four bytes, for what is random.
+    /// Writes a fixed four bytes.
     ByteWriter putInt(int number) {
         room(4);
         ByteBuffer.wrap(bytes).putInt(size, number);
@@ -51,7 +51,7 @@ final class ByteWriter {
         return this;
     }
 
-    /// Eight bytes, for what is random.
+    /// Writes a fixed eight bytes.
     ByteWriter putLong(long number) {
         room(8);
         ByteBuffer.wrap(bytes).putLong(size, number);
@@ -78,12 +78,12 @@ final class ByteWriter {
         }
     }
 
-    /// All that was written, without a copy. It changes with what is written next.
+    /// Returns the contents without copying. Later writes may modify them.
     ByteBuffer view() {
         return ByteBuffer.wrap(bytes, 0, size);
     }
 
-    /// All that was written. The writer is not to be used again.
+    /// Returns the contents. The writer must not be used afterwards.
     byte[] finish() {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }

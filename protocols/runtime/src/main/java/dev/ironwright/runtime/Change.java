@@ -2,42 +2,42 @@ package dev.ironwright.runtime;
 
 import java.io.IOException;
 
-/// One change of a [DurableHost], as journals keep it: a byte, its code, then what is said
-/// here. Numbers take seven bits a byte. A server is its place in the list of all, plus 1;
-/// the source of a packet may also be a client: 0, role, index.
+/// The record types of a server's journal. A record is a one-byte code followed by its
+/// arguments.
 ///
-/// Only what did change something is kept, so replaying does not depend on how the loop decides what to
-/// do next. Another order or meaning needs another number in [HostSetup#FORMAT].
+/// Numbers are varints. A server is encoded as its index plus 1, and a client as 0, role and
+/// index. Only events that changed the [DurableHost] are recorded, so replay is independent of
+/// scheduling. An incompatible change requires a new [HostSetup#FORMAT].
 enum Change {
-    /// Milliseconds that went by.
+    /// Milliseconds: the host's clock advanced.
     TIME(1),
-    /// Source, message: an action took a packet.
+    /// Source, message: an action consumed a packet.
     TAKEN(2),
-    /// Source, message: a packet was skipped, and waits.
+    /// Source, message: no action accepted a packet, so it was deferred.
     KEPT(3),
-    /// Server: its next message was no message.
+    /// Server: its next message was malformed.
     PASSED_OVER(4),
-    /// An action took the next of the messages to itself.
+    /// An action consumed the next self-addressed message.
     OWN_TAKEN(5),
-    /// The next of the messages to itself was skipped, and waits.
+    /// The next self-addressed message was deferred.
     OWN_KEPT(6),
-    /// Place among those that wait: an action took it.
+    /// Index: an action consumed this deferred packet.
     RETRIED(7),
-    /// Place among those that wait: it is forgotten.
+    /// Index: this deferred packet was dropped.
     FORGOTTEN(8),
-    /// How often: actions that need no packet.
+    /// Count: rounds of the actions that need no packet.
     ACTED(9),
-    /// Server, 8 bytes: they met for the first time, and this is its incarnation.
+    /// Server, 8 bytes: its incarnation became known.
     MET(10),
-    /// Server, 8 bytes: another incarnation has taken its place, and all numbers begin again.
+    /// Server, 8 bytes: a new incarnation replaced it, and sequence numbers restart.
     ADMITTED(11),
-    /// Server, number: it has the messages up to this number on disk.
+    /// Server, number: it has persisted all messages up to this number.
     ACKNOWLEDGED(12),
-    /// Server, number: messages to it below this number are lost, since it was away for too long.
+    /// Server, number: queued messages to it below this number were dropped.
     LOST(13),
-    /// Server, number: the next message that comes from it has this number, for others are lost.
+    /// Server, number: its next message has this number, because it dropped earlier ones.
     SKIPPED_TO(14),
-    /// How many messages were ever sent to servers: tells whether the host does the same again.
+    /// Count: the total of messages sent to servers, which replay must reproduce.
     SENT(15),
     /// Server, number: the newest message to it replaces all from this number on.
     SUPERSEDED(16),
@@ -60,6 +60,6 @@ enum Change {
                 return change;
             }
         }
-        throw new IOException("there is no such change: code=" + code);
+        throw new IOException("the journal contains the unknown record type " + code);
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.runtime;
 
 import java.nio.ByteBuffer;
 
-/// The changes of a host that are not on disk yet, written as [Change] says.
+/// Buffers a host's journal records until they are written. [Change] defines the format.
 final class ChangeLog {
 
     private static final int KEPT_BYTES = 1 << 20;
@@ -12,14 +12,14 @@ final class ChangeLog {
     private long time;
     private long acts;
 
-    /// Goes on from a state of this time.
+    /// Clears the buffer and sets the base time.
     void begin(long now) {
         bytes.clear();
         acts = 0;
         time = now;
     }
 
-    /// When the last change was, from which the next one counts.
+    /// Returns the time of the last record. Times are stored as deltas from it.
     long time() {
         return time;
     }
@@ -36,7 +36,7 @@ final class ChangeLog {
         return bytes.put(change.code);
     }
 
-    /// Actions at the same time are counted together.
+    /// Merges consecutive action rounds with the same time into one record.
     void addAct(long now) {
         if (now != time) {
             add(Change.ACTED, now).putNumber(1);
@@ -53,8 +53,8 @@ final class ChangeLog {
         return bytes.size();
     }
 
-    /// Takes out all changes, the last of which tells how many messages were sent. The bytes stay as
-    /// they are until the next time.
+    /// Appends a [Change#SENT] record and drains the buffer. The result is valid until the next
+    /// call.
     ByteBuffer take(long sent) {
         add(Change.SENT, time).putNumber(sent);
         var all = bytes;
@@ -64,7 +64,6 @@ final class ChangeLog {
         return lastTaken();
     }
 
-    /// What was taken out last.
     ByteBuffer lastTaken() {
         return taken.view();
     }

@@ -70,7 +70,8 @@ final class Chunks {
         var chunk = in.readBytes();
         if (length > Link.MOST_BYTES || chunk.length > length - offset) {
             throw new IOException(
-                    "a chunk is out of range: offset=%d length=%d".formatted(offset, length));
+                    "the chunk at offset %d is invalid for a message of %d bytes"
+                            .formatted(offset, length));
         }
         if (number != receiving) {
             discard();

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -21,18 +22,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Asks the servers of a cluster, many requests at once. For all threads.
+/// A thread-safe client of a running cluster.
 ///
-/// A request is retransmitted until it is answered, times out or is cancelled.
-/// Requests that are under way at once may be executed in any order.
+/// A request is retransmitted until it completes, times out or is cancelled. Concurrent
+/// requests may be executed in any order.
+///
+/// ```java
+/// var configuration = ClusterConfiguration.read(Path.of("cluster.conf"), code);
+/// try (var client = Client.connect(code, configuration)) {
+///     byte[] response = client.ask(request, Duration.ofSeconds(5));
+/// }
+/// ```
 public final class Client implements AutoCloseable {
 
-    /// How many requests are under way at once unless told otherwise.
+    /// The default limit on requests in flight.
     private static final int AT_ONCE = 256;
 
     private static final int MOST_WAITING = 1 << 16;
 
-    /// Servers refuse longer requests; this leaves room for what a protocol adds.
+    /// The maximum request size, leaving room for the protocol's headers.
     private static final int MOST_BYTES = TcpTransport.CLIENT_FRAME - (1 << 10);
 
     private static final int TICK_MILLIS = 25;
@@ -70,23 +78,24 @@ public final class Client implements AutoCloseable {
         connections.start(pool);
     }
 
-    /// Begins to connect to all servers. Requests wait until there is a connection.
+    /// Creates a client that connects in the background. Requests are queued until it is
+    /// connected.
     ///
-    /// @throws IOException when the certificates cannot be used
+    /// @throws IOException if the TLS certificates cannot be loaded
     public static Client connect(HostCode code, ClusterConfiguration configuration)
             throws IOException {
         return connect(code, configuration, AT_ONCE);
     }
 
-    /// Begins to connect to all servers.
+    /// Creates a client with a limit on concurrent requests.
     ///
-    /// @param atOnce how many requests may be under way at once; others wait
-    /// @throws IOException when the certificates cannot be used
+    /// @param atOnce the maximum number of requests in flight; further requests are queued
+    /// @throws IOException if the TLS certificates cannot be loaded
     public static Client connect(HostCode code, ClusterConfiguration configuration, int atOnce)
             throws IOException {
         if (atOnce < 1 || atOnce > ServerConnections.MOST_SESSIONS) {
             throw new IllegalArgumentException(
-                    "requests at once: expected=1..%d found=%d"
+                    "the limit on concurrent requests must be from 1 to %d, but is %d"
                             .formatted(ServerConnections.MOST_SESSIONS, atOnce));
         }
         var connections =
@@ -106,9 +115,10 @@ public final class Client implements AutoCloseable {
         return other;
     }
 
-    /// Sends a request.
+    /// Sends a request asynchronously.
     ///
-    /// @return its answer, which comes on the client's own thread: what follows there must not block
+    /// @return the response; it completes on the client's I/O thread, so callbacks must not
+    ///   block
     public CompletableFuture<byte[]> ask(byte[] request) {
         var question = new Question(request, new CompletableFuture<>());
         if (request.length > MOST_BYTES) {
@@ -133,14 +143,16 @@ public final class Client implements AutoCloseable {
         return question.answer();
     }
 
-    /// Sends a request and waits for its answer.
+    /// Sends a request and waits for the response.
     ///
-    /// @throws TimeoutException when there was none in time; the request may still be executed
+    /// @throws TimeoutException if the timeout expires; the request may still be executed
     /// @throws SessionExpiredException if the servers have discarded the request's session
     public byte[] ask(byte[] request, Duration timeout)
             throws TimeoutException, InterruptedException {
         if (connections.isOwnThread()) {
-            throw new IllegalStateException("the client's own thread must not wait for an answer");
+            throw new IllegalStateException(
+                    "cannot block on the client's I/O thread; use the asynchronous"
+                            + " ask(byte[]) instead");
         }
         var answer = ask(request);
         try {
@@ -149,8 +161,8 @@ public final class Client implements AutoCloseable {
             answer.cancel(false);
             var late =
                     new TimeoutException(
-                            "no answer in %d ms: connections that failed=%s"
-                                    .formatted(timeout.toMillis(), problems()));
+                            "no response within %d ms%s"
+                                    .formatted(timeout.toMillis(), describeProblems()));
             late.initCause(e);
             throw late;
         } catch (InterruptedException e) {
@@ -160,12 +172,14 @@ public final class Client implements AutoCloseable {
             if (e.getCause() instanceof SessionExpiredException expired) {
                 throw expired;
             }
-            throw new IllegalStateException("the request failed: " + e.getCause(), e);
+            throw new IllegalStateException(
+                    "the request failed: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
         }
     }
 
-    /// The server that answered the last request, where only one serves. Only for the client's own
-    /// thread.
+    /// Returns the presumed leader, if known. Call it only on the client's I/O thread.
     public Optional<HostName> leader() {
         return pool.leader();
     }
@@ -174,14 +188,21 @@ public final class Client implements AutoCloseable {
         return connections.endpoint();
     }
 
-    /// Does something on the client's own thread.
     void execute(Runnable task) {
         connections.execute(task);
     }
 
-    /// Why there is no connection to a server, for people.
+    /// Returns the last connection error for each disconnected server.
     public Map<HostName, String> problems() {
         return pool.connections().problems();
+    }
+
+    private String describeProblems() {
+        var text = new StringBuilder();
+        problems()
+                .forEach((server, problem) ->
+                        text.append("; cannot reach %s: %s".formatted(server, problem)));
+        return text.toString();
     }
 
     private void takeHandedOver() {
@@ -201,7 +222,8 @@ public final class Client implements AutoCloseable {
             question.answer()
                     .completeExceptionally(
                             new RejectedExecutionException(
-                                    "too many requests wait: " + MOST_WAITING));
+                                    "too many requests are queued; keep their number below "
+                                            + MOST_WAITING));
         } else {
             waiting.add(question);
             askWaiting();
@@ -248,7 +270,7 @@ public final class Client implements AutoCloseable {
         others.forEach(Client::tick);
     }
 
-    /// Ends the sessions and closes the connections. Requests that wait for an answer fail.
+    /// Ends the sessions and closes the connections. Pending requests fail.
     @Override
     public void close() {
         closed = true;
@@ -286,8 +308,9 @@ public final class Client implements AutoCloseable {
     private static CompletableFuture<byte[]> tooLong(String unit, int length, int limit) {
         return CompletableFuture.failedFuture(
                 new IllegalArgumentException(
-                        "a request is too long: %s=%d limit=%d. Split it into smaller requests"
-                                .formatted(unit, length, limit)));
+                        ("the request is too long: it has %d %s, and the limit is %d."
+                                        + " Split it into smaller requests")
+                                .formatted(length, unit, limit)));
     }
 
     /// Counts as servers do: each byte that is not valid UTF-8 is one character.

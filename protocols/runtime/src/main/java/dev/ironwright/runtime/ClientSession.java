@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One client's conversation with the servers: one request after the other.
-///
-/// Decides what is sent to whom; [Client] does the sending and keeps the time.
+/// The protocol logic of a client with one outstanding request. It decides which messages to
+/// send to which servers; [Client] handles I/O and timeouts.
 public interface ClientSession {
 
     /// Opens a session of the protocol with the delivery guarantees of the model's network.
@@ -30,19 +29,18 @@ public interface ClientSession {
         return Optional.empty();
     }
 
-    /// Numbers requests from here on, where the protocol numbers them and has room for it. To be called
-    /// before the first, and again between requests if [HostCode#boundsSessions].
+    /// Makes request numbers exceed `number`, if the protocol's numbers are wide enough. Call
+    /// it before the first request, and again between requests if [HostCode#boundsSessions].
     ///
-    /// A later client may have the name of an earlier one by chance. Servers would take its requests for
-    /// old ones if its numbers were not higher.
+    /// This keeps servers from discarding requests as duplicates when a new client happens to
+    /// reuse an earlier client's name.
     default void startAfter(long number) {}
 
-    /// Begins a new request. The one before must have been answered.
-    ///
-    /// @return what to send
+    /// Starts a request and returns the messages to send. The previous request must have
+    /// completed.
     List<Host.Sent> ask(byte[] request);
 
-    /// The request has waited for too long, or the connection to a server broke: whom to ask again.
+    /// Returns the messages to resend after a timeout or a lost connection.
     List<Host.Sent> askAgain();
 
     /// Handles a message from a server.
@@ -50,8 +48,8 @@ public interface ClientSession {
     /// @throws SessionExpiredException if the server has discarded this session
     Heard hear(HostName source, byte[] message);
 
-    /// True when the first answer to a request is all that it waits for, whichever server gives it. Then
-    /// servers that nobody asks need not answer.
+    /// Returns true if the first reply from any server completes a request, so that other
+    /// servers may suppress theirs.
     default boolean takesFirstAnswer() {
         return false;
     }
@@ -61,13 +59,14 @@ public interface ClientSession {
         return false;
     }
 
-    /// The server that serves this client, when only one does and it is known.
+    /// Returns the presumed leader, if the protocol has one and it is known.
     default Optional<HostName> leader() {
         return Optional.empty();
     }
 
-    /// What was heard, and what is to be sent because of it, such as a request that was redirected.
+    /// A client session's reaction to a server message.
     ///
-    /// @param answer the answer to the request that waits, when this is it
+    /// @param answer the response, if the pending request has completed
+    /// @param next the messages to send, such as a redirected request
     record Heard(Optional<byte[]> answer, List<Host.Sent> next) {}
 }

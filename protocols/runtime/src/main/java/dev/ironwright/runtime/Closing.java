@@ -2,21 +2,21 @@ package dev.ironwright.runtime;
 
 import java.util.Locale;
 
-/// Why a connection was closed. The status page counts each.
+/// The reason a connection was closed. The status page has a counter for each reason.
 enum Closing {
-    /// The other side closed it, or its process ended.
+    /// The peer closed it or exited.
     BY_PEER,
-    /// This side is closing down, or has a newer connection.
+    /// This process is shutting down or has a newer connection.
     HERE,
-    /// It could not be made, or it broke.
+    /// It failed with an I/O error or could not be established.
     BROKEN,
-    /// Nothing was heard for too long.
+    /// The peer's heartbeat timed out.
     SILENT,
-    /// The other side did not read what it was sent.
+    /// The peer did not read fast enough.
     TOO_SLOW,
-    /// A frame was too long, or what came was no frame.
+    /// A frame was oversized or malformed.
     BAD_FRAME,
-    /// It did not begin with a hello of this version, in time.
+    /// No valid greeting arrived in time.
     NO_HELLO,
     /// The other side belongs to another protocol or cluster.
     OTHER_CLUSTER,
@@ -29,7 +29,7 @@ enum Closing {
     /// There are too many connections.
     TOO_MANY;
 
-    /// For programs: `badFrame`.
+    /// Returns the JSON key, such as `badFrame`.
     String key() {
         var text = new StringBuilder();
         for (var word : name().toLowerCase(Locale.ROOT).split("_", -1)) {

@@ -9,30 +9,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What all servers and clients of a cluster know: who runs where, with which parameters.
-///
-/// One file serves them all:
+/// A cluster's addresses, parameters and storage settings. Servers and clients read the same
+/// file:
 ///
 /// ```
 /// host.replica0 = 127.0.0.1:7400
 /// host.replica1 = 127.0.0.1:7401
 /// host.replica2 = 127.0.0.1:7402
 /// set.batchSize = 32
-/// data          = /var/lib/ironwright
-/// status        = 7500
-/// log           = steps
+/// data = /var/lib/ironwright
+/// status = 7500
+/// log = steps
 /// ```
 ///
-/// @param protocol the name of the protocol that the cluster runs
-/// @param name tells clusters of one protocol apart
-/// @param hosts where each server listens, role by role in the order of the protocol
-/// @param parameters all parameters of the protocol, also those that keep their default
-/// @param data the folder in which each server has one of its own; absent when all is in memory
-/// @param open true when everybody may connect to addresses that others reach
-/// @param udp true when short packets between servers go by UDP
-/// @param status the port of the first server's status page; each next server has the next port
-/// @param log the folder for a [StepLog] of each server, when they write one
-/// @param redis the first server's Redis port; each next server has the next port
+/// @param protocol the protocol's name
+/// @param name distinguishes clusters that run the same protocol
+/// @param hosts the address of each server, grouped by role in the protocol's order
+/// @param parameters all protocol parameters, including defaults
+/// @param data the parent of the servers' data directories; empty to keep state in memory only
+/// @param open whether non-loopback addresses are allowed without TLS
+/// @param udp whether servers exchange small frames over UDP
+/// @param status the first server's status port; the others use consecutive ports
+/// @param log the directory for each server's [StepLog]; empty to disable step logging
+/// @param redis the first server's Redis port; the others use consecutive ports
 public record ClusterConfiguration(
         String protocol,
         String name,
@@ -77,11 +76,11 @@ public record ClusterConfiguration(
                 Optional.empty());
     }
 
-    /// Where the certificates of a process are, as PEM files.
+    /// The PEM files that a process uses for mutual TLS.
     ///
-    /// @param certificate its own, followed by those between it and an authority
-    /// @param key the private key that belongs to it
-    /// @param authorities whose certificates are accepted
+    /// @param certificate its certificate, followed by any intermediate certificates
+    /// @param key its private key
+    /// @param authorities the trusted CA certificates
     public record Certificates(Path certificate, Path key, Path authorities) {}
 
     /// The names of all servers, in order.
@@ -89,21 +88,21 @@ public record ClusterConfiguration(
         return List.copyOf(hosts.keySet());
     }
 
-    /// Where a server listens.
+    /// Returns a server's address.
     ///
-    /// @throws IllegalArgumentException when there is no such server
+    /// @throws IllegalArgumentException if the server is not in this configuration
     public InetSocketAddress address(HostName server) {
         var address = hosts.get(server);
         if (address == null) {
             throw new IllegalArgumentException(
-                    "there is no such server: %s, only %s".formatted(server, hosts.keySet()));
+                    "unknown server %s; use one of %s".formatted(server, hosts.keySet()));
         }
         return address;
     }
 
-    /// The port of a server's status page.
+    /// Returns the port of a server's status page.
     ///
-    /// @throws java.util.NoSuchElementException when there are none
+    /// @throws java.util.NoSuchElementException if none is configured
     public int statusPort(HostName server) {
         int first = status.orElseThrow();
         return first == 0 ? 0 : first + servers().indexOf(server);
@@ -116,9 +115,9 @@ public record ClusterConfiguration(
         return redis.orElseThrow() + servers().indexOf(server);
     }
 
-    /// Reads the configuration of a cluster that runs this protocol.
+    /// Reads a configuration file and validates it against the protocol.
     ///
-    /// @throws BadConfigurationException naming the line that is wrong
+    /// @throws BadConfigurationException if the file is unreadable or invalid
     public static ClusterConfiguration read(Path file, HostCode code)
             throws BadConfigurationException {
         return new ClusterReader(ConfigurationFile.read(file), code).read();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Makes a [ClusterConfiguration] of a file, and says what is wrong with it.
+/// Validates the entries of a `cluster.conf` file and builds a [ClusterConfiguration].
 final class ClusterReader {
 
     private static final String HOST = "host.";
@@ -58,7 +58,8 @@ final class ClusterReader {
         if (udp && certificates.isPresent()) {
             throw file.wrong(
                     file.entry("transport").orElseThrow().line(),
-                    "UDP has no TLS: leave out transport = udp, or all of tls.*");
+                    "TLS is not supported over UDP; remove transport = udp or the"
+                            + " tls.* settings");
         }
         if (certificates.isEmpty() && !open) {
             checkOnlyLoopback(udp ? "use TCP with TLS" : "configure TLS");
@@ -104,7 +105,7 @@ final class ClusterReader {
         if (!parts.matches()) {
             throw file.wrong(
                     entry.line(),
-                    "expected a role and a number, as in host.%s0: host.%s"
+                    "expected a role and a number, as in host.%s0, but found host.%s"
                             .formatted(code.serverRoles().getFirst(), name));
         }
         if (!code.serverRoles().contains(parts.group(1))) {
@@ -112,7 +113,10 @@ final class ClusterReader {
         }
         var address = address(entry);
         if (hosts.containsValue(address)) {
-            throw file.wrong(entry.line(), "another host has this address: " + entry.value());
+            throw file.wrong(
+                    entry.line(),
+                    "each server needs its own address, but another one already uses "
+                            + entry.value());
         }
         hosts.put(new HostName(parts.group(1), Integer.parseInt(parts.group(2))), address);
     }
@@ -122,7 +126,8 @@ final class ClusterReader {
         int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
         if (port < 1 || port > LAST_PORT) {
             throw file.wrong(
-                    entry.line(), "expected ADDRESS:PORT, as in 127.0.0.1:7400: " + entry.value());
+                    entry.line(),
+                    "expected ADDRESS:PORT, as in 127.0.0.1:7400, but found " + entry.value());
         }
         return new InetSocketAddress(parts.group(1), port);
     }
@@ -136,7 +141,7 @@ final class ClusterReader {
                 var address = hosts.get(host);
                 if (address == null) {
                     throw file.wrong(
-                            "a server is missing: %s%s = ADDRESS:PORT".formatted(HOST, host));
+                            "a server is missing; add %s%s = ADDRESS:PORT".formatted(HOST, host));
                 }
                 ordered.put(host, address);
             }
@@ -163,7 +168,8 @@ final class ClusterReader {
         if (!Set.of(value, other).contains(entry.value())) {
             throw file.wrong(
                     entry.line(),
-                    "expected %s or %s: %s = %s".formatted(value, other, key, entry.value()));
+                    "expected %s or %s, but found %s = %s"
+                            .formatted(value, other, key, entry.value()));
         }
         return entry.value().equals(value);
     }
@@ -205,7 +211,9 @@ final class ClusterReader {
         }
         var text = entry.get().value();
         if (!PORT.matcher(text).matches() || Integer.parseInt(text) + hosts.size() > LAST_PORT) {
-            throw file.wrong(entry.get().line(), "expected a port: %s = %s".formatted(key, text));
+            throw file.wrong(
+                    entry.get().line(),
+                    "expected a port number, but found %s = %s".formatted(key, text));
         }
         return Optional.of(Integer.valueOf(text));
     }
@@ -228,14 +236,15 @@ final class ClusterReader {
         return port;
     }
 
-    /// Others than this machine may reach a server only when somebody decided who may connect.
+    /// Rejects non-loopback addresses, which require TLS or `open = true`.
     private void checkOnlyLoopback(String cure) throws BadConfigurationException {
         for (var host : hosts.entrySet()) {
             var entry = file.entry(HOST + host.getKey());
             if (!isLoopback(host.getValue()) && entry.isPresent()) {
                 throw file.wrong(
                         entry.get().line(),
-                        "other machines can connect to %s: %s, or let everybody connect with open = true"
+                        ("other machines can connect to %s without authentication; %s,"
+                                        + " or allow this with open = true")
                                 .formatted(host.getKey(), cure));
             }
         }

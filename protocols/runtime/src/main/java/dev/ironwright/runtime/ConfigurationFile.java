@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A text file of lines `key = value`. Lines that begin with `#` are for people.
-///
-/// It may have been written anywhere: a byte order mark, carriage returns and blanks at the ends are
-/// no part of it.
+/// Parses a file of `key = value` lines and `#` comments. A byte order mark, carriage returns
+/// and surrounding whitespace are ignored.
 final class ConfigurationFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -32,16 +30,18 @@ final class ConfigurationFile {
         this.entries = entries;
     }
 
-    /// A value and the line that it is on, from 1.
+    /// A configuration value and its line number, starting at 1.
     record Entry(String value, int line) {}
 
     static ConfigurationFile read(Path file) throws BadConfigurationException {
         try {
             return parse(file, Files.readString(file, StandardCharsets.UTF_8));
         } catch (CharacterCodingException e) {
-            throw new BadConfigurationException("not a text file in UTF-8: " + file, e);
+            throw new BadConfigurationException(
+                    "the configuration is not valid UTF-8; convert the file " + file, e);
         } catch (IOException e) {
-            throw new BadConfigurationException("the configuration cannot be read: " + file, e);
+            throw new BadConfigurationException(
+                    "cannot read the configuration; check the path and permissions of " + file, e);
         }
     }
 
@@ -67,11 +67,14 @@ final class ConfigurationFile {
         var key = line.substring(0, equals).strip();
         var value = line.substring(equals + 1).strip();
         if (value.isEmpty()) {
-            throw wrong(number, "there is no value: " + key);
+            throw wrong(number, "missing value; add one or remove the key " + key);
         }
         var before = entries.putIfAbsent(key, new Entry(value, number));
         if (before != null) {
-            throw wrong(number, "%s was set on line %d already".formatted(key, before.line));
+            throw wrong(
+                    number,
+                    "%s is already set on line %d; remove one of the lines"
+                            .formatted(key, before.line));
         }
     }
 
@@ -144,10 +147,10 @@ final class ConfigurationFile {
             int line, String what, String word, Collection<String> known) {
         var nearest = known.stream().min(comparingInt(other -> distance(word, other)));
         var hint = nearest.map(", did you mean %s?"::formatted).orElse("");
-        return wrong(line, "there is no %s %s%s".formatted(what, word, hint));
+        return wrong(line, "unknown %s %s%s".formatted(what, word, hint));
     }
 
-    /// How many letters must be changed, added or left out to make one word the other.
+    /// Returns the Levenshtein distance.
     private static int distance(String one, String other) {
         var row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -12,7 +12,8 @@ import java.util.Arrays;
 
 import javax.net.ssl.SSLException;
 
-/// One TCP connection, whoever began it: a hello each way, then frames.
+/// An inbound or outbound TCP connection. Both sides send a [Greeting], then frames and
+/// heartbeats.
 final class Connection extends ChannelInboundHandlerAdapter {
 
     /// How often [#tick] is to be called.
@@ -21,23 +22,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final int TICKS_FOR_HELLO = 20;
     private static final int TICKS_OF_SILENCE = 10;
 
-    /// Marks a frame that only says that the sender is there, and perhaps whether it wants answers.
+    /// Marks a heartbeat, which may also turn replies off or on.
     private static final int ALIVE = -1;
 
     private static final byte[] NOTHING = {};
     private static final byte[] WANTS_ANSWERS = {0};
     private static final byte[] WANTS_NOTHING = {1};
 
-    /// Whoever has no use for so many messages in a row waits for none.
+    /// After this many redundant replies in a row, a client turns the server's replies off.
     private static final int USELESS = 100;
 
-    /// Whom a connection belongs to. Called on the event loop.
+    /// Handles a connection's events, on the event loop.
     interface Owner {
 
-        /// The other side said who it is.
+        /// Validates the peer's greeting and returns the maximum frame size to accept from it.
         ///
-        /// @return the most bytes of a frame that it may send
-        /// @throws RefusedException when this is nobody to talk to
+        /// @throws RefusedException to reject the peer
         int greeted(Connection connection, Greeting hello) throws RefusedException;
 
         /// A frame came.
@@ -63,7 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private int ticks;
     private int silence;
 
-    /// How many messages this side had no use for since it sent one or had use for one.
+    /// Consecutive redundant replies since the last request or useful reply.
     private int useless;
 
     private boolean wantsNothing;
@@ -79,12 +79,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    /// What the other side said about itself; null before it did.
+    /// Returns the peer's greeting, or null until it arrives.
     @Nullable Greeting peer() {
         return peer;
     }
 
-    /// True once the other side is one to talk to.
     boolean isAccepted() {
         return accepted;
     }
@@ -94,17 +93,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return unflushed;
     }
 
-    /// True when the other side has no use for answers, and has asked nothing since it said so.
-    ///
-    /// Where every server answers a request, clients take the first answer. All others would cost as
-    /// much.
+    /// Returns true if the client has turned replies off and sent no request since. This saves
+    /// work when every server replies but clients use only the first reply.
     boolean wantsNothing() {
         return wantsNothing;
     }
 
-    /// Tells the other side when nobody waits for what it sends, and when somebody does again.
-    ///
-    /// @param useful whether somebody has waited for the last message
+    /// Records whether a reply was needed, and turns the server's replies off or on
+    /// accordingly.
     void heard(boolean useful) {
         if (!useful) {
             useless++;
@@ -118,9 +114,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Adds a frame to what the next flush lets go.
-    ///
-    /// @return false when it is lost, because too much waits already
+    /// Queues a frame for the next flush. Returns false if it was dropped.
     boolean send(int client, byte[] frame) {
         if (client != ALIVE) {
             useless = 0;
@@ -137,15 +131,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Closes the connection when the other side is silent, and tells it that this side is there.
+    /// Enforces the timeouts, and sends a heartbeat if the connection is idle.
     void tick() {
         ticks++;
         silence = heard ? 0 : silence + 1;
         heard = false;
         if (!accepted && ticks > TICKS_FOR_HELLO) {
-            close(Closing.NO_HELLO, "no hello in time");
+            close(Closing.NO_HELLO, "timed out waiting for the peer's greeting");
         } else if (silence > TICKS_OF_SILENCE) {
-            close(Closing.SILENT, "nothing heard for a while");
+            close(Closing.SILENT, "timed out waiting for the peer's heartbeat");
         } else if (accepted && !sent) {
             send(ALIVE, NOTHING);
             flush();
@@ -212,7 +206,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        close(Closing.BY_PEER, "closed by the other side");
+        close(Closing.BY_PEER, "closed by the peer");
         queue.clear();
         owner.closed(this, closing == null ? Closing.BY_PEER : closing, detail);
     }

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// One of a client's conversations: a session, the request that it waits for, and the time.
+/// Tracks the pending request of one [ClientSession] and retries it with exponential backoff.
 final class Conversation {
 
     private static final long FIRST_PAUSE_NANOS = 250_000_000;
 
-    /// Large requests take their time; asked too often, they would keep each other from arriving.
+    /// Extends the timeout for large requests, whose retries would congest the connection.
     private static final long NANOS_PER_BYTE = 100;
 
     private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
@@ -36,9 +36,7 @@ final class Conversation {
         this.sender = sender;
     }
 
-    /// Begins with a request; the one before must have been answered.
-    ///
-    /// @return false when the protocol has no words for it, which is its answer
+    /// Starts a request. Fails it and returns false if the protocol cannot encode it.
     boolean ask(Question question, long now) {
         answer = question.answer();
         pause = FIRST_PAUSE_NANOS + question.request().length * NANOS_PER_BYTE;
@@ -51,7 +49,7 @@ final class Conversation {
         }
     }
 
-    /// A request and where its answer goes.
+    /// A client request and the future for its response.
     record Question(
             @SuppressWarnings("ArrayRecordComponent") byte[] request,
             CompletableFuture<byte[]> answer) {}

@@ -8,34 +8,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What a host has done since its process began. Any thread may add and read.
+/// Thread-safe counters of a server's activity since it started.
 public final class Counters {
 
-    /// What is counted.
+    /// The server events that are counted.
     public enum Count {
-        /// Turns of the loop.
+        /// Iterations of the host loop.
         TURNS,
-        /// Packets of servers that the host was offered.
+        /// Packets received from servers.
         PEER_PACKETS,
-        /// Packets of clients that the host was offered.
+        /// Packets received from clients.
         CLIENT_PACKETS,
-        /// Packets of clients dropped because too many waited.
+        /// Client packets dropped because the input queue was full.
         CLIENT_PACKETS_DROPPED,
-        /// Frames of servers dropped because too many waited; they are sent again.
+        /// Server frames dropped because the input queue was full. They are retransmitted.
         PEER_FRAMES_DROPPED,
-        /// Packets that were no message.
+        /// Packets that could not be decoded.
         MALFORMED,
-        /// Packets that no action wanted for so long that they were forgotten.
+        /// Deferred packets dropped because no action accepted them.
         SKIPPED_FORGOTTEN,
         /// Messages sent to servers.
         SENT_TO_PEERS,
         /// Messages sent to clients.
         SENT_TO_CLIENTS,
-        /// Times that a server did not acknowledge, so that it was sent everything again.
+        /// Retransmission timeouts.
         RESENDS,
-        /// Messages lost because a server was away for too long.
+        /// Outgoing messages dropped because a peer's queue overflowed or they were too large.
         LOST,
-        /// Writes to the journal, each with one sync.
+        /// Journal writes, each with one fsync.
         SYNCS,
         /// Bytes written to the journal.
         JOURNAL_BYTES,
@@ -55,24 +55,24 @@ public final class Counters {
     private final LongAdder syncNanos = new LongAdder();
     private final AtomicHistogram syncs = new AtomicHistogram(LONGEST_SYNC_MICROS, 2);
 
-    /// All at zero.
+    /// Creates counters that are all zero.
     public Counters() {
         for (var count : Count.values()) {
             counts.put(count, new LongAdder());
         }
     }
 
-    /// Adds one.
+    /// Increments a counter.
     public void add(Count count) {
         add(count, 1);
     }
 
-    /// Adds so many.
+    /// Adds an amount to a counter.
     public void add(Count count, long many) {
         adder(count).add(many);
     }
 
-    /// How many there were.
+    /// Returns a counter's current value.
     public long get(Count count) {
         return adder(count).sum();
     }
@@ -90,7 +90,7 @@ public final class Counters {
         syncs.recordValue(Math.clamp(nanos / 1000, 0, LONGEST_SYNC_MICROS));
     }
 
-    /// How long writes to the journal took, with their sync, in microseconds.
+    /// Returns a histogram of journal write latency, including fsync, in microseconds.
     public Histogram syncMicros() {
         return syncs.copy();
     }

@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
-/// Carries short frames between servers by UDP, beside the TCP connection of the two.
+/// Sends small frames between servers over UDP, falling back to TCP while datagrams do not
+/// arrive.
 ///
-/// Over TCP each tells the other a secret number, and whether datagrams arrive. Until they do, and
-/// when they no longer do, all goes by TCP. A datagram with another secret or checksum is dropped:
+/// Servers use their TCP connection to exchange random tokens and report UDP reachability. A
+/// datagram with the wrong token or checksum is dropped. The format is:
 ///
 /// ```
-/// 8 bytes secret of the receiver · 4 bytes CRC-32C of the frame · the frame, or nothing
+/// 8-byte token of the receiver · 4-byte CRC-32C of the frame · frame (empty for a probe)
 /// ```
 final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
 
@@ -46,12 +47,12 @@ final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
     private long received;
     private long dropped;
 
-    /// Takes the frames that come.
+    /// Handles frames received over UDP.
     interface Receiver {
         void received(HostName source, byte[] frame);
     }
 
-    /// What is known of the way to one server and back.
+    /// The tokens and UDP reachability for one peer.
     private static final class Route {
         private final Connection connection;
         private final HostName server;
@@ -73,7 +74,7 @@ final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
             this.secret = secret;
         }
 
-        /// Tells the other what it has to know.
+        /// Sends this side's token and reachability over TCP.
         void tell() {
             saidSo = hears;
             var text =
@@ -130,7 +131,7 @@ final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
     void told(Connection connection, byte[] text) throws RefusedException {
         var route = routes.get(connection);
         if (route == null || text.length != Long.BYTES + 1) {
-            throw new RefusedException(Closing.BAD_FRAME, "a bad word about datagrams");
+            throw new RefusedException(Closing.BAD_FRAME, "received a malformed UDP control frame");
         }
         route.othersSecret = ByteBuffer.wrap(text).getLong();
         route.isOpen = text[Long.BYTES] == 1;

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Keeps a connection to one server: when it ends, begins again after pauses that grow.
+/// Maintains a connection to one server, reconnecting with exponential backoff.
 final class Dialer {
 
     private static final int FIRST_PAUSE_MILLIS = 10;
@@ -45,7 +45,7 @@ final class Dialer {
             connect(new InetSocketAddress(name, address.getPort()));
             return;
         }
-        // Asking for an address may take seconds, in which the event loop has other things to do.
+        // A DNS lookup can take seconds and must not block the event loop.
         Thread.startVirtualThread(() -> {
             var found = new InetSocketAddress(name, address.getPort());
             endpoint.loop().execute(() -> connect(found));
@@ -62,7 +62,7 @@ final class Dialer {
             return;
         }
         if (found.isUnresolved()) {
-            failed("no such address: " + found.getHostString());
+            failed("cannot resolve the host name " + found.getHostString());
             return;
         }
         endpoint.dial(found, opening).addListener((ChannelFuture future) -> connected(future));

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// A host with all else that has to be the same after a restart: what waits, what was sent, numbers.
-///
-/// It changes only by its methods, each of which writes down what it changed. [Replaying] does the same
-/// again.
+/// A host and the runtime state that must survive a restart: deferred packets, unacknowledged
+/// messages and sequence numbers. Each update is journaled, and [Replaying] reapplies it during
+/// recovery.
 final class DurableHost {
 
     private final HostSetup setup;
@@ -25,8 +24,8 @@ final class DurableHost {
     private List<Host.Sent> replies = new ArrayList<>();
     private long oversized;
 
-    /// True when the host may have something to do by itself, and makes room by it for packets.
-    private boolean hasNews;
+    /// Whether running the host's actions might let it accept a packet that it just skipped.
+    private boolean mayHaveWork;
 
     final WaitingPackets waiting = new WaitingPackets();
     final ReplayDigests digests = new ReplayDigests();
@@ -37,7 +36,7 @@ final class DurableHost {
     /// See [Upgrade#BASELINE]; empty if the code has never changed.
     String baseline = "";
 
-    /// A host that starts for the first time.
+    /// Creates a host in its initial state.
     DurableHost(HostSetup setup) {
         this.setup = setup;
         for (var name : setup.hosts()) {
@@ -64,12 +63,12 @@ final class DurableHost {
         return setup;
     }
 
-    /// What to do with all that a journal has kept.
+    /// Returns the handler that restores this host from its journal.
     Journal.Replay replay() {
         return new Replaying(this, setup);
     }
 
-    /// All servers, this one too, in the order of the configuration.
+    /// Returns all servers, including this one, in configuration order.
     List<Peer> peers() {
         return all;
     }
@@ -82,24 +81,23 @@ final class DurableHost {
         return self;
     }
 
-    /// Lets time go by. It never goes back.
     void advance(long millis) {
         time += millis;
     }
 
-    /// Offers a packet that has just come.
+    /// Delivers a new packet, deferring it if no action accepts it.
     Reception receive(HostName source, byte[] message) {
         var peer = peers.get(source);
         var reception = offer(source, message);
         switch (reception) {
-            case TAKEN -> note(Change.TAKEN, peer, source).putBytes(message);
+            case TAKEN -> append(Change.TAKEN, peer, source).putBytes(message);
             case SKIPPED -> {
-                note(Change.KEPT, peer, source).putBytes(message);
+                append(Change.KEPT, peer, source).putBytes(message);
                 waiting.add(source, message, time);
             }
             case MALFORMED -> {
                 if (peer != null) {
-                    note(Change.PASSED_OVER, peer);
+                    append(Change.PASSED_OVER, peer);
                 }
             }
         }
@@ -119,15 +117,15 @@ final class DurableHost {
             return Reception.SKIPPED;
         }
         var reception = host.receive(source, message, time);
-        if (reception == Reception.SKIPPED && hasNews && act()) {
-            // A host that does one thing after the other has room for the next one now.
+        if (reception == Reception.SKIPPED && mayHaveWork && act()) {
+            // A host that handles one request at a time may now be ready for the next.
             reception = host.receive(source, message, time);
         }
-        hasNews |= reception == Reception.TAKEN;
+        mayHaveWork |= reception == Reception.TAKEN;
         return reception;
     }
 
-    /// Offers the next message that the host has sent itself.
+    /// Delivers the next self-addressed message.
     Reception receiveOwn() {
         var message = self.outbox.get(self.outbox.first());
         var reception = offer(self.name, message);
@@ -137,51 +135,49 @@ final class DurableHost {
                 log.add(Change.OWN_KEPT, time);
                 waiting.add(self.name, message, time);
             }
-            case MALFORMED -> note(Change.PASSED_OVER, self);
+            case MALFORMED -> append(Change.PASSED_OVER, self);
         }
         self.outbox.removeBefore(self.outbox.first() + 1);
         return reception;
     }
 
-    /// Offers a packet again that waits.
-    Reception retry(int place) {
-        var packet = waiting.get(place);
+    /// Redelivers a deferred packet.
+    Reception retry(int index) {
+        var packet = waiting.get(index);
         var reception = host.receive(packet.source, packet.message, time);
         switch (reception) {
             case TAKEN -> {
-                log.add(Change.RETRIED, time).putNumber(place);
-                waiting.remove(place);
+                log.add(Change.RETRIED, time).putNumber(index);
+                waiting.remove(index);
             }
             case SKIPPED -> waiting.postpone(packet, time);
-            case MALFORMED -> forget(place);
+            case MALFORMED -> dropDeferred(index);
         }
         return reception;
     }
 
-    /// Gives up a packet that waits.
-    void forget(int place) {
-        log.add(Change.FORGOTTEN, time).putNumber(place);
-        waiting.remove(place);
+    /// Drops a deferred packet.
+    void dropDeferred(int index) {
+        log.add(Change.FORGOTTEN, time).putNumber(index);
+        waiting.remove(index);
     }
 
-    /// Gives each action that needs no packet a chance.
+    /// Runs one round of the actions that need no packet.
     boolean act() {
         boolean acted = host.act(time);
         if (acted) {
             log.addAct(time);
         }
-        hasNews = acted;
+        mayHaveWork = acted;
         return acted;
     }
 
-    /// Lets the host not act before it is told to.
-    void expectNothing() {
-        hasNews = false;
+    /// Keeps the next delivery from running other actions implicitly.
+    void suppressImplicitActions() {
+        mayHaveWork = false;
     }
 
-    /// Puts what the host has sent where it belongs.
-    ///
-    /// @return true when there was something
+    /// Moves the host's output to the peer and client queues. Returns true if there was any.
     boolean drain() {
         var messages = host.drain();
         for (var message : messages) {
@@ -204,84 +200,83 @@ final class DurableHost {
         return replies.size();
     }
 
-    /// Takes out what was sent to clients since the last call.
+    /// Removes and returns the pending messages to clients.
     List<Host.Sent> takeReplies() {
         var taken = replies;
         replies = new ArrayList<>();
         return taken;
     }
 
-    /// How many messages were too long to be sent since the last call.
+    /// Returns and resets the count of messages dropped for their size.
     long takeOversized() {
         long taken = oversized;
         oversized = 0;
         return taken;
     }
 
-    /// This server is who it says.
-    void meet(Peer peer, long incarnation) {
-        note(Change.MET, peer).putLong(incarnation);
+    /// Records a peer's incarnation when it first becomes known.
+    void learnIncarnation(Peer peer, long incarnation) {
+        append(Change.MET, peer).putLong(incarnation);
         peer.incarnation = incarnation;
     }
 
-    /// Another takes the place of a server, and knows nothing.
+    /// Replaces a peer with a new incarnation and resets its sequence numbers.
     void admit(Peer peer, long incarnation) {
-        note(Change.ADMITTED, peer).putLong(incarnation);
+        append(Change.ADMITTED, peer).putLong(incarnation);
         peer.replaceBy(incarnation);
     }
 
-    /// A server has the messages up to this number on disk.
+    /// Discards the messages up to this number, which the peer has persisted.
     void acknowledge(Peer peer, long number) {
-        note(Change.ACKNOWLEDGED, peer).putNumber(number);
+        append(Change.ACKNOWLEDGED, peer).putNumber(number);
         peer.acknowledged = number;
         peer.outbox.removeBefore(number + 1);
     }
 
     /// Replaces the unsent messages from this number on with the newest one.
     void supersede(Peer peer, long number) {
-        note(Change.SUPERSEDED, peer).putNumber(number);
+        append(Change.SUPERSEDED, peer).putNumber(number);
         peer.outbox.supersede(number);
     }
 
     /// Drops the messages below this number.
-    void lose(Peer peer, long number) {
-        note(Change.LOST, peer).putNumber(number);
+    void dropQueuedBefore(Peer peer, long number) {
+        append(Change.LOST, peer).putNumber(number);
         peer.outbox.removeBefore(number);
     }
 
-    /// The next message from this server has this number.
+    /// Skips the peer's messages below this number, which it has dropped.
     void skipTo(Peer peer, long number) {
-        note(Change.SKIPPED_TO, peer).putNumber(number);
+        append(Change.SKIPPED_TO, peer).putNumber(number);
         peer.received = number - 1;
     }
 
-    private ByteWriter note(Change change, Peer peer) {
+    private ByteWriter append(Change change, Peer peer) {
         return log.add(change, time).putNumber(peer.index + 1L);
     }
 
-    private ByteWriter note(Change change, @Nullable Peer peer, HostName source) {
-        return peer == null ? log.add(change, time).put(0).putName(source) : note(change, peer);
+    private ByteWriter append(Change change, @Nullable Peer peer, HostName source) {
+        return peer == null ? log.add(change, time).put(0).putName(source) : append(change, peer);
     }
 
-    /// What has changed since it was last cleared.
     ChangeLog log() {
         return log;
     }
 
-    /// All of it as it is now. The bytes may be asked for later and from another thread.
+    /// Captures a snapshot, which the supplier may encode later on another thread.
     Supplier<byte[]> state() {
         return HostState.of(this);
     }
 
     /// Admits only this incarnation of a peer, and discards the packets from and to its predecessor.
     void fence(Peer peer, long incarnation) {
-        for (int place = waiting.size() - 1; place >= 0; place--) {
-            if (waiting.get(place).source.equals(peer.name)) {
-                forget(place);
+        for (int index = waiting.size() - 1; index >= 0; index--) {
+            if (waiting.get(index).source.equals(peer.name)) {
+                dropDeferred(index);
             }
         }
         if (setup.code().toleratesLoss()) {
-            lose(peer, peer.outbox.end());
+            dropQueuedBefore(peer, peer.outbox.end());
         }
         admit(peer, incarnation);
     }

@@ -40,7 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// One thread and its TCP connections: what [TcpTransport] and [Client] have in common.
+/// A Netty event loop and its connections, used by both [TcpTransport] and [Client].
 final class Endpoint implements AutoCloseable {
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -56,7 +56,7 @@ final class Endpoint implements AutoCloseable {
     private volatile @Nullable EventLoopGroup io;
     private final Map<Closing, Long> closings = new EnumMap<>(Closing.class);
 
-    /// Makes the handler of a new channel.
+    /// Creates the handler for a new channel.
     interface Opening extends Function<Channel, ChannelHandler> {}
 
     Endpoint(String threadName, Optional<Tls> tls) {
@@ -102,7 +102,7 @@ final class Endpoint implements AutoCloseable {
         return new Endpoint(this);
     }
 
-    /// Between two ticks what has come is read, also when the process had no time for long.
+    /// A fixed delay lets pending input be read between ticks, even after a long pause.
     private void tick() {
         var _ =
                 loop.scheduleWithFixedDelay(
@@ -112,7 +112,6 @@ final class Endpoint implements AutoCloseable {
                         TimeUnit.MILLISECONDS);
     }
 
-    /// The thread on which everything happens.
     EventLoop loop() {
         return loop;
     }

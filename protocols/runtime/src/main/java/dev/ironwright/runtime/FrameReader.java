@@ -6,10 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// Cuts what a connection brings into frames.
-///
-/// A frame begins with its length and with the number of the client that it is from or for, four
-/// bytes each. Memory is taken as bytes arrive, never because a length promises them.
+/// Splits a TCP stream into frames, each prefixed with a four-byte length and a four-byte
+/// client number. The buffer grows as data arrives, so a false length cannot exhaust memory.
 final class FrameReader {
 
     /// The bytes before those of a frame.
@@ -44,7 +42,7 @@ final class FrameReader {
             if (length < 0 || length > limit) {
                 throw new RefusedException(
                         Closing.BAD_FRAME,
-                        "a frame is too long: bytes=%s limit=%d"
+                        "a frame of %s bytes exceeds the limit of %d"
                                 .formatted(Integer.toUnsignedString(length), limit));
             }
             read = 0;

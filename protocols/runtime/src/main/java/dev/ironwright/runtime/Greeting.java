@@ -4,12 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What each side of a connection says first.
+/// The first frame on a TCP connection, which identifies the sender and its cluster.
 ///
-/// @param cluster what both must agree on
-/// @param host who speaks; of a client the first of its names
-/// @param names how many names a client has, which count on from the first; 1 for a server
-/// @param process a random number of the process, which tells a host from its double
+/// @param host the sender; for a client, the first of its session names
+/// @param names the number of consecutive session names of a client; 1 for a server
+/// @param process a random ID that distinguishes two processes with the same name
 record Greeting(Cluster cluster, HostName host, int names, long process) {
 
     /// The most bytes of a hello or a refusal.
@@ -22,9 +21,9 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
     private static final String REFUSAL = "refused: ";
     private static final String PARAMETER = "set.";
 
-    /// What all hosts of a cluster have in common.
+    /// The cluster identity that both ends of a connection must share.
     ///
-    /// @param name tells clusters of the same protocol apart
+    /// @param name distinguishes clusters that run the same protocol
     /// @param servers the names of all servers, in order
     record Cluster(String name, String protocol, String servers, Map<String, String> parameters) {
 
@@ -69,14 +68,16 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
         var lines = text.lines().toList();
         if (lines.isEmpty() || !lines.getFirst().equals(VERSION)) {
             throw new RefusedException(
-                    Closing.NO_HELLO, "no hello of this version: expected=" + VERSION);
+                    Closing.NO_HELLO,
+                    "the peer sent an unrecognized greeting; expected " + VERSION);
         }
         var values = new LinkedHashMap<String, String>();
         var parameters = new LinkedHashMap<String, String>();
         for (var line : lines.subList(1, lines.size())) {
             int equals = line.indexOf('=');
             if (equals < 0) {
-                throw new RefusedException(Closing.NO_HELLO, "a line of the hello has no value");
+                throw new RefusedException(
+                        Closing.NO_HELLO, "the peer's greeting has a line without a value");
             }
             var key = line.substring(0, equals);
             var into = key.startsWith(PARAMETER) ? parameters : values;
@@ -105,12 +106,15 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
                     || names < 1
                     || names > MOST_NAMES
                     || host.index() > Integer.MAX_VALUE - names) {
-                throw new RefusedException(Closing.NO_HELLO, "a hello with impossible names");
+                throw new RefusedException(
+                        Closing.NO_HELLO,
+                        "the peer's greeting has an invalid host index or session count");
             }
             return new Greeting(
                     cluster, host, names, Long.parseLong(values.getOrDefault("process", "")));
         } catch (NumberFormatException e) {
-            throw new RefusedException(Closing.NO_HELLO, "a hello with a bad number", e);
+            throw new RefusedException(
+                    Closing.NO_HELLO, "the peer's greeting has an invalid number", e);
         }
     }
 
@@ -129,7 +133,9 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
         if (!host.equals(expected)) {
             throw new RefusedException(
                     Closing.WRONG_NAME,
-                    "another host listens there: expected=%s found=%s".formatted(expected, host));
+                    ("expected %s at this address, but found %s; check the host"
+                                    + " entries in the configuration")
+                            .formatted(expected, host));
         }
     }
 
@@ -137,7 +143,9 @@ record Greeting(Cluster cluster, HostName host, int names, long process) {
         if (!mine.equals(others)) {
             throw new RefusedException(
                     Closing.OTHER_CLUSTER,
-                    "%s differs: %s=%s other=%s".formatted(what, host, mine, others));
+                    ("the %s setting differs: %s has %s, but its peer has %s; use the"
+                                    + " same configuration on both")
+                            .formatted(what, host, mine, others));
         }
     }
 }

@@ -3,32 +3,34 @@ package dev.ironwright.runtime;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Makes sure on each connection that a server is who it was, and has forgotten nothing.
+/// Verifies on each new connection that two servers are compatible and that neither has lost
+/// data.
 ///
-/// A host that has lost its folder, or has an old copy of it, could promise the opposite of what it
-/// promised before. Nobody speaks with it, and it stops once somebody has told it.
+/// A server whose data directory was wiped or rolled back could contradict its earlier
+/// messages. Its peers reject it, and it stops when it learns of the loss. A wiped directory is
+/// recognized by its new incarnation, a random ID.
 final class Handshake {
 
-    /// Milliseconds after which an unanswered hello is said again.
-    private static final long PATIENCE = 1000;
+    /// The retransmission interval of an unanswered hello, in milliseconds.
+    private static final long RETRY_MILLIS = 1000;
 
     private final DurableHost host;
     private final Peer peer;
     private final long incarnation;
     private final LoopOptions options;
 
-    /// The number of this connection, or 0 before the first.
+    /// This side's random connection ID, or 0 before the first connection.
     private int connection;
 
-    /// The number that the other has given it, or 0.
-    private int other;
+    /// The peer's connection ID, or 0 if unknown.
+    private int peerConnection;
 
     private long claimed;
     private boolean heard;
     private boolean refused;
     private long helloAt = Long.MAX_VALUE;
 
-    /// What the other had for certain when this connection began.
+    /// The peer's known progress when this connection opened.
     private long acknowledgedThen;
 
     private long receivedThen;
@@ -40,10 +42,10 @@ final class Handshake {
         this.options = options;
     }
 
-    /// There is a new connection.
+    /// Restarts the handshake for a new connection.
     void begin() {
         connection = ThreadLocalRandom.current().nextInt() | 1;
-        other = 0;
+        peerConnection = 0;
         heard = false;
         refused = false;
         helloAt = host.time;
@@ -51,13 +53,12 @@ final class Handshake {
         receivedThen = peer.received;
     }
 
-    /// True when the other is known to be who it was.
-    boolean isHeard() {
+    boolean isComplete() {
         return heard;
     }
 
-    /// True when a frame belongs to this connection. The sender of another is told, since it may have
-    /// taken an old hello for a new one.
+    /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
+    /// because the peer may have acted on an old one.
     boolean isCurrent(int echo) {
         if (echo != connection && connection != 0) {
             helloAt = host.time;
@@ -65,53 +66,52 @@ final class Handshake {
         return heard && echo == connection;
     }
 
-    /// What frames to the other begin with.
-    int other() {
-        return other;
+    /// Returns the peer's connection ID, which every frame to it must echo.
+    int peerConnection() {
+        return peerConnection;
     }
 
-    boolean wantsToSpeak() {
+    boolean isHelloDue() {
         return helloAt <= host.time;
     }
 
-    Hello speak() {
-        helloAt = heard ? Long.MAX_VALUE : host.time + PATIENCE;
-        boolean anew = claimed != peer.incarnation && options.admitted().contains(claimed);
+    Hello nextHello() {
+        helloAt = heard ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
+        boolean replaced = claimed != peer.incarnation && options.admitted().contains(claimed);
         return new Hello(
                 connection,
-                other,
+                peerConnection,
                 heard,
                 incarnation,
-                anew ? 0 : peer.incarnation,
-                anew ? 0 : peer.outbox.end() - 1,
-                anew ? 0 : peer.received,
-                anew ? 0 : peer.acknowledged,
+                replaced ? 0 : peer.incarnation,
+                replaced ? 0 : peer.outbox.end() - 1,
+                replaced ? 0 : peer.received,
+                replaced ? 0 : peer.acknowledged,
                 PeerProfile.of(host, incarnation));
     }
 
-    /// Hears a hello.
+    /// Processes a hello and returns true if it completes the handshake.
     ///
-    /// @return true when the two may speak from now on
-    /// @throws HostStoppedException when this host has forgotten something
-    boolean hear(Hello hello) {
+    /// @throws HostStoppedException if it shows that this server has lost data
+    boolean receive(Hello hello) {
         if (connection == 0) {
             return false;
         }
         claimed = hello.incarnation();
-        if (hello.connection() != other) {
-            other = hello.connection();
+        if (hello.connection() != peerConnection) {
+            peerConnection = hello.connection();
             heard = false;
         }
         if (hello.echo() != connection) {
             helloAt = host.time;
             return false;
         }
-        boolean news = !heard;
-        if (news) {
+        boolean completes = !heard;
+        if (completes) {
             if (!isCompatible(hello)) {
                 return false;
             }
-            checkSelf(hello);
+            checkOwnDataLoss(hello);
             if (!isAccepted(hello)) {
                 return false;
             }
@@ -120,7 +120,7 @@ final class Handshake {
             ServerLog.info(options.reports(), "connected to " + peer.name);
         }
         helloAt = hello.heard() ? Long.MAX_VALUE : host.time;
-        return news;
+        return completes;
     }
 
     /// A foreign server's claims about this one do not count, unless a majority is foreign.
@@ -150,15 +150,17 @@ final class Handshake {
                             ? profile.members().get(member.index)
                             : 0;
             if (member != host.self() && member.incarnation == 0 && known != 0) {
-                host.meet(member, known);
+                host.learnIncarnation(member, known);
             }
         }
     }
 
-    private void checkSelf(Hello hello) {
+    private void checkOwnDataLoss(Hello hello) {
         if (hello.met() != 0 && hello.met() != incarnation) {
             throw new HostStoppedException(
-                    "this host has forgotten what it promised: %s knows it as another, incarnation=%016x and not %016x. Start it with its previous data directory, or rebuild that with the replace command."
+                    ("this server has lost data: %s expects its data directory to have ID %016x,"
+                         + " not %016x. Start it with its previous data directory, or rebuild that"
+                         + " with the replace command.")
                             .formatted(peer.name, hello.met(), incarnation));
         }
         boolean known = hello.incarnation() == peer.incarnation;
@@ -166,14 +168,16 @@ final class Handshake {
                 && (hello.received() >= peer.outbox.end()
                         || hello.acknowledged() > peer.received)) {
             throw new HostStoppedException(
-                    "this host has forgotten what it promised: its folder is older than what %s has heard from it. Start it with the newest copy of its folder."
+                    ("this server has lost data: its data directory is older than its"
+                                    + " last exchange with %s. Start it with the newest copy of the"
+                                    + " directory.")
                             .formatted(peer.name));
         }
     }
 
     private boolean isAccepted(Hello hello) {
         if (peer.incarnation == 0) {
-            host.meet(peer, hello.incarnation());
+            host.learnIncarnation(peer, hello.incarnation());
             return true;
         }
         if (hello.incarnation() != peer.incarnation) {
@@ -181,18 +185,20 @@ final class Handshake {
                 host.admit(peer, hello.incarnation());
                 return true;
             }
-            return refuse(
-                    "it has come back as another, incarnation=%016x and not %016x. Start it with its previous data directory, or rebuild that with the replace command."
+            return rejectForDataLoss(
+                    ("its data directory has ID %016x instead of %016x. Start it with its previous"
+                                    + " data directory, or rebuild that with the replace command.")
                             .formatted(hello.incarnation(), peer.incarnation));
         }
         if (hello.received() < acknowledgedThen || hello.sent() < receivedThen) {
-            return refuse("its folder is an old copy. Start it with the newest one.");
+            return rejectForDataLoss(
+                    "its data directory is an old copy. Start it with the newest one.");
         }
         return true;
     }
 
-    private boolean refuse(String why) {
-        reject("%s has forgotten what it promised, and is refused: %s".formatted(peer.name, why));
+    private boolean rejectForDataLoss(String why) {
+        reject("%s has lost data and is rejected: %s".formatted(peer.name, why));
         return false;
     }
 

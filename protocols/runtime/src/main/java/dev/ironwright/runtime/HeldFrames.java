@@ -3,7 +3,7 @@ package dev.ironwright.runtime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Frames that wait until all that they rest on is on disk.
+/// Holds outgoing frames until the journal records that they depend on are durable.
 final class HeldFrames {
 
     private final List<Host.Sent> frames = new ArrayList<>();
@@ -12,7 +12,7 @@ final class HeldFrames {
         frames.add(new Host.Sent(to, frame));
     }
 
-    /// There is another connection to a server, and these belong to the one before.
+    /// Drops the frames built for a server's previous connection.
     void drop(HostName to) {
         frames.removeIf(frame -> frame.to().equals(to));
     }

@@ -2,16 +2,17 @@ package dev.ironwright.runtime;
 
 import java.io.IOException;
 
-/// What two servers tell each other first on a connection.
+/// The [Handshake] message, in which a server reports its identity and sequence numbers to a
+/// peer.
 ///
-/// @param connection a random number, by which frames of this connection are known
-/// @param echo the other's number as far as heard, or 0. With it the hello is an answer, and fresh
-/// @param heard true when the other's hello has come, and no answer is needed
-/// @param incarnation who speaks
-/// @param met who the other was when they first met, or 0
-/// @param sent the number of the last message ever sent to the other
-/// @param received the number of the last message that came from the other
-/// @param acknowledged the number of the last message that the other said to have on disk
+/// @param connection the sender's random ID for this connection
+/// @param echo the receiver's connection ID, which shows that the hello is fresh; 0 if unknown
+/// @param heard whether the sender has completed the handshake and needs no reply
+/// @param incarnation the ID of the sender's data directory
+/// @param met the receiver's incarnation as known to the sender, or 0
+/// @param sent the number of the last message sent to the receiver
+/// @param received the number of the last message received from it
+/// @param acknowledged the number of the last message that it has acknowledged
 /// @param profile the sender's cluster and code
 record Hello(
         int connection,
@@ -24,7 +25,7 @@ record Hello(
         long acknowledged,
         PeerProfile profile) {
 
-    /// Another number when frames are written in another way.
+    /// The version of the frame format.
     private static final int VERSION = 2;
 
     byte[] write() {
@@ -47,7 +48,8 @@ record Hello(
         int version = in.read();
         if (version != VERSION) {
             throw new IOException(
-                    "it runs another version of Ironwright: format=%d wanted=%d"
+                    ("the peer uses wire format %d instead of %d; run the same version"
+                                    + " of Ironwright on all servers")
                             .formatted(version, VERSION));
         }
         return new Hello(

@@ -5,51 +5,53 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// One host of a protocol, as generated. It does what it is told, at once, and remembers the rest.
+/// One node of a protocol, as a deterministic state machine that performs no I/O.
 ///
-/// What it does follows from its state, the arguments and nothing else, so that telling it the same
-/// things again leads to the same state and the same messages. For one thread at a time.
+/// The same sequence of calls must produce the same state and messages, because crash recovery
+/// replays them. Implementations are usually generated and need not be thread-safe.
 public interface Host {
 
-    /// What became of a packet.
+    /// The result of delivering a packet to a host.
     enum Reception {
-        /// An action took it.
+        /// An action consumed the packet.
         TAKEN,
-        /// No action wants it, now, and nothing has changed. It may be offered again later.
+        /// No action is enabled for the packet. The state is unchanged, and delivery may be
+        /// retried.
         SKIPPED,
-        /// These bytes are no message, and nothing has changed.
+        /// The packet could not be decoded. The state is unchanged.
         MALFORMED
     }
 
-    /// A message on its way to another host.
+    /// An encoded outgoing message and its destination.
     record Sent(HostName to, @SuppressWarnings("ArrayRecordComponent") byte[] message) {}
 
-    /// Offers a packet to the actions that receive. The array must not be modified afterwards.
+    /// Delivers a packet to the host's receive actions. The array must not be modified
+    /// afterwards.
     ///
-    /// @param now milliseconds since 1970
+    /// @param now the time in Unix milliseconds
     Reception receive(HostName source, byte[] message, long now);
 
-    /// Gives each action that needs no packet one chance, in a fixed order.
+    /// Tries each action that needs no packet once, in a fixed order.
     ///
-    /// @param now milliseconds since 1970
-    /// @return true when the state changed or something was sent, so that another round may find
-    ///     more to do; false when all is as it was
+    /// @param now the time in Unix milliseconds
+    /// @return true if the state changed or a message was sent
     boolean act(long now);
 
-    /// Takes out what was sent since the last call, in the order sent.
+    /// Removes and returns the outgoing messages, in send order.
     List<Sent> drain();
 
-    /// The state as it is now. The bytes may be asked for later and from another thread.
+    /// Captures the current state, which the supplier may encode later on another thread.
     Supplier<byte[]> state();
 
-    /// From now on tells of every step that is taken; first of the state as it is.
+    /// Reports the current state and all later steps to a listener.
     ///
-    /// @throws UnsupportedOperationException when this host cannot tell
+    /// @throws UnsupportedOperationException if the host does not support step logging
     default void watch(StepListener listener) {
-        throw new UnsupportedOperationException("this host does not tell of its steps");
+        throw new UnsupportedOperationException(
+                "this host does not support step logging; remove the log setting");
     }
 
-    /// The fields of the state as short texts, for people.
+    /// Returns abbreviated values of the state's fields, for display.
     Map<String, String> fields();
 
     /// Returns the saved form of the host's replicated `StateMachine`, if it has one. Servers

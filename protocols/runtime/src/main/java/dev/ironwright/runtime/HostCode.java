@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A protocol as generated: it makes hosts, and conversations with them.
+/// A protocol implementation: the factory for its hosts and client sessions. The main class of
+/// a generated server implements this interface.
 public interface HostCode {
 
     /// The protocol's name, such as `iron-rsl`.
@@ -32,11 +33,11 @@ public interface HostCode {
         return CodeDigest.of(getClass());
     }
 
-    /// False when the protocol was checked only where every packet arrives.
+    /// Returns whether the protocol remains correct when packets are lost.
     boolean toleratesLoss();
 
-    /// True when the protocol was checked only where packets of one pair of hosts arrive in order,
-    /// so that a packet that is skipped holds back those behind it.
+    /// Returns whether the protocol requires FIFO delivery between each pair of hosts. If so, a
+    /// skipped packet blocks later packets from the same source.
     default boolean ordered() {
         return false;
     }
@@ -63,15 +64,15 @@ public interface HostCode {
         return Integer.MAX_VALUE;
     }
 
-    /// A host that starts for the first time. What it sends at once is in its [Host#drain].
+    /// Creates a host in its initial state. [Host#drain] returns its initial messages.
     ///
-    /// @param hosts all servers, role by role
-    /// @throws IllegalArgumentException when a parameter is unknown or out of its range
+    /// @param hosts all servers, grouped by role
+    /// @throws IllegalArgumentException if a parameter is unknown or out of range
     Host start(HostName self, List<HostName> hosts, Map<String, String> parameters);
 
-    /// A host that goes on with the state that [Host#state] gave.
+    /// Restores a host from the result of [Host#state].
     ///
-    /// @throws IOException when these bytes are no such state
+    /// @throws IOException if the state cannot be decoded
     Host restore(HostName self, List<HostName> hosts, Map<String, String> parameters, byte[] state)
             throws IOException;
 
@@ -83,9 +84,9 @@ public interface HostCode {
         return restore(self, hosts, parameters, state);
     }
 
-    /// A conversation of one client, when the protocol serves clients.
+    /// Creates a client session.
     ///
-    /// @throws UnsupportedOperationException when it does not
+    /// @throws UnsupportedOperationException if the protocol has no clients
     ClientSession session(HostName self, List<HostName> hosts, Map<String, String> parameters);
 
     /// Returns the setting `NAME=VALUE` under which the protocol serves a [KeyValueClient]: an

@@ -16,21 +16,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/// Runs a host: takes what has come, lets it act, writes down what has changed, and only then sends.
-/// It goes on with what comes while the disk is busy; that is written together when the disk has time.
+/// A server's main loop: delivers packets, runs actions, journals the changes, and sends the
+/// output once they are durable. Changes made during a disk write are batched into the next one
+/// (group commit).
 ///
-/// It has no thread and no clock. Whoever drives it, such as an event loop or a simulation, hands it
-/// frames and calls [#turn] after some have come, and when the time is up that the last turn named.
-/// All methods belong to one thread.
+/// The loop has no thread or clock of its own. An event loop or simulator passes it frames and
+/// calls [#turn], both after input and when the last returned delay expires. It is not
+/// thread-safe.
 public final class HostLoop implements Transport.Listener, Closeable {
 
-    /// Milliseconds between turns while nothing comes.
+    /// The interval between idle turns, in milliseconds.
     private static final long TICK = 10;
 
-    /// Changes that nothing waits for are written once there are so many bytes.
+    /// Buffered journal records are written at this size even if no output depends on them.
     private static final int UNWRITTEN_BYTES = 1 << 20;
 
-    /// The host waits for its disk when so many bytes of changes do.
+    /// The host stalls when this many bytes are buffered behind a write in progress.
     private static final int MOST_UNWRITTEN_BYTES = 1 << 24;
 
     private final DurableHost host;
@@ -39,7 +40,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final Transport transport;
     private final Counters counters;
     private final boolean toleratesLoss;
-    private final HostTurn settling;
+    private final HostTurn hostTurn;
     private final Map<HostName, Link> links = new HashMap<>();
     private final List<Link> allLinks = new ArrayList<>();
     private final Inbox fromServers;
@@ -49,7 +50,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private @Nullable CompletableFuture<?> writing;
     private long writingSince;
 
-    /// The state with all changes that are being written, when it is to take their place.
+    /// The snapshot to start when the current write completes.
     private @Nullable Supplier<byte[]> snapshot;
 
     private final HostClock clock = new HostClock();
@@ -73,7 +74,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         toleratesLoss = setup.code().toleratesLoss();
 
         sessions = new SessionExpiry(host, transport);
-        settling = new HostTurn(host, setup.code(), options, counters);
+        hostTurn = new HostTurn(host, setup.code(), options, counters);
         for (var peer : host.peers()) {
             if (peer != host.self()) {
                 var handshake = new Handshake(host, peer, journal.incarnation(), options);
@@ -87,10 +88,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
         fromClients = new Inbox(options.clientPackets(), options.bytesPerPeer());
     }
 
-    /// Starts a host, or makes it again what its journal says. The loop closes neither journal nor
-    /// transport when this fails.
+    /// Creates a loop and recovers its host from the journal. On failure, the caller must close
+    /// the journal and the transport.
     ///
-    /// @throws IOException when the journal cannot be read, or was written by another program
+    /// @throws IOException if the journal is unreadable or incompatible with the code
     public static HostLoop open(
             HostSetup setup,
             LoopOptions options,
@@ -124,13 +125,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Does what there is to do.
+    /// Runs one iteration of the loop.
     ///
-    /// @param now the system's clock, in milliseconds since 1970; it may jump, the host's time does not
-    ///     go back
-    /// @return milliseconds until the next turn is needed, though nothing comes; 0 when there is more
-    ///     to do
-    /// @throws HostStoppedException when the host cannot go on; then no turn will do anything
+    /// @param now the system time in Unix milliseconds; the host's time stays monotonic if it
+    ///   jumps
+    /// @return the milliseconds until the next turn is due without input; 0 if work remains
+    /// @throws HostStoppedException on a fatal error, and on every later call
     public long turn(long now) {
         if (stopped != null) {
             throw stopped;
@@ -140,10 +140,15 @@ public final class HostLoop implements Transport.Listener, Closeable {
         } catch (HostStoppedException e) {
             stopped = e;
         } catch (IOException e) {
-            stopped = new HostStoppedException("the host's folder cannot be written: " + e, e);
+            stopped =
+                    new HostStoppedException(
+                            "cannot write to the data directory; check the disk and restart the"
+                                    + " server: "
+                                    + e.getMessage(),
+                            e);
         } catch (RuntimeException | Error e) {
             // The step may be half done, so close() must not write a snapshot.
-            stopped = new HostStoppedException("a step of the host failed: " + e, e);
+            stopped = new HostStoppedException("a protocol action threw " + e, e);
         }
         throw stopped;
     }
@@ -156,7 +161,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             return TICK;
         }
         boolean unsettled = step();
-        refuseOversized();
+        reportOversized();
         limitBacklogs();
         if (writing == null) {
             send();
@@ -178,20 +183,21 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private boolean step() {
         long sent = host.sent;
         int replies = host.pendingReplies();
-        boolean changed = takeFromServers();
+        boolean changed = deliverServerFrames();
         if (paused) {
             host.drain();
             return false;
         }
         sessions.sweep(fromClients);
-        boolean requested = batching.delay(fromClients.size(), host.time) == 0 && takeFromClients();
-        boolean unsettled = settling.settle(changed || requested);
+        boolean requested =
+                batching.delay(fromClients.size(), host.time) == 0 && deliverClientPackets();
+        boolean unsettled = hostTurn.runUntilIdle(changed || requested);
         batching.turnEnded(
                 requested && host.sent > sent, host.pendingReplies() > replies, host.time);
         return unsettled;
     }
 
-    private boolean takeFromServers() {
+    private boolean deliverServerFrames() {
         int taken = 0;
         while (taken < options.packetsPerTurn() && !fromServers.isEmpty()) {
             var frame = fromServers.remove();
@@ -203,14 +209,16 @@ public final class HostLoop implements Transport.Listener, Closeable {
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
                 options.reports()
-                        .accept("%s sent no frame: %s".formatted(frame.source(), e.getMessage()));
+                        .accept(
+                                "%s sent a malformed frame: %s"
+                                        .formatted(frame.source(), e.getMessage()));
             }
         }
         counters.add(Count.PEER_PACKETS, taken);
         return taken > 0;
     }
 
-    private boolean takeFromClients() {
+    private boolean deliverClientPackets() {
         int taken = 0;
         for (; taken < options.packetsPerTurn() && !fromClients.isEmpty(); taken++) {
             var frame = fromClients.remove();
@@ -222,12 +230,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return taken > 0;
     }
 
-    private void refuseOversized() {
+    private void reportOversized() {
         long count = host.takeOversized();
         if (count == 0) {
             return;
         }
-        var what = "a message is too long to be sent: limit=%d".formatted(Link.MOST_BYTES);
+        var what =
+                "cannot send a message that exceeds the limit of %d bytes"
+                        .formatted(Link.MOST_BYTES);
         if (!toleratesLoss) {
             throw new HostStoppedException(what + ", and the protocol does not tolerate loss");
         }
@@ -290,7 +300,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         finishWriting();
     }
 
-    /// Begins to put all changes on disk, with one sync.
+    /// Starts writing all buffered records, with one fsync.
     private void write() {
         if (host.log().isEmpty()) {
             return;
@@ -309,7 +319,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Sends what has waited for the disk, once all that it rests on is there.
+    /// If the write has completed, releases the held frames and starts any pending snapshot.
     private void finishWriting() throws IOException {
         var written = writing;
         if (written != null) {
@@ -338,14 +348,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Returns when everything is on disk.
+    /// Blocks until all records are durable.
     private void writeAll() throws IOException {
         awaitWriting();
         write();
         awaitWriting();
     }
 
-    /// The host, to be looked at between turns.
+    /// Returns the host, for inspection between turns.
     public Host host() {
         return host.host instanceof SessionHost wrapper ? wrapper.inner() : host.host;
     }
@@ -355,12 +365,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
         host.host.watch(listener);
     }
 
-    /// The host's time in milliseconds, which never goes back.
+    /// Returns the host's monotonic time in milliseconds.
     public long time() {
         return host.time;
     }
 
-    /// True when every message to another server has come there, and is on its disk.
+    /// Returns true if peers have persisted and acknowledged every queued message.
     public boolean isAcknowledged() {
         for (var link : allLinks) {
             if (!link.peer().outbox.isEmpty()) {
@@ -403,7 +413,6 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return host;
     }
 
-    /// True while the disk has not said that the last changes are there.
     boolean isWriting() {
         return writing != null;
     }

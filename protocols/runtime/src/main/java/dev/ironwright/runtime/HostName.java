@@ -2,10 +2,10 @@ package dev.ironwright.runtime;
 
 import java.util.Comparator;
 
-/// The name of a host: its role and its place in the role, printed `replica0`.
+/// Identifies a server or client by role and index, as in `replica0`.
 ///
-/// @param role the name of the role, without digits at its end
-/// @param index the host's place in its role, from 0
+/// @param role the role's name, which must not end with a digit
+/// @param index the zero-based index within the role
 public record HostName(String role, int index) implements Comparable<HostName> {
 
     private static final Comparator<HostName> ORDER =

@@ -7,26 +7,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// One host of one system: what it runs, who it is, and with whom.
+/// The code, identity, membership and parameters needed to start one server.
 ///
-/// @param hosts all servers, role by role, this one among them; the same list on every host
-/// @param parameters those that differ from the defaults
+/// @param hosts all servers including this one, grouped by role, in the same order on every
+///   server
+/// @param parameters overrides of the protocol's default parameters
 public record HostSetup(
         HostCode code, HostName self, List<HostName> hosts, Map<String, String> parameters) {
 
-    /// Another number when journals or snapshots say things in another way; see [Change].
+    /// The version of the journal and snapshot formats. See [Change].
     private static final String FORMAT = "1";
 
-    /// @throws IllegalArgumentException when the host is none of the servers, or one is named twice
+    /// @throws IllegalArgumentException if `hosts` lacks `self` or contains duplicates
     public HostSetup {
         hosts = List.copyOf(hosts);
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         if (!hosts.contains(self)) {
             throw new IllegalArgumentException(
-                    "the host is none of the servers: host=%s servers=%s".formatted(self, hosts));
+                    "%s is not a server of this cluster; use one of %s".formatted(self, hosts));
         }
         if (new HashSet<>(hosts).size() < hosts.size()) {
-            throw new IllegalArgumentException("a server is named twice: servers=" + hosts);
+            throw new IllegalArgumentException("the server list contains duplicates: " + hosts);
         }
     }
 

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What a snapshot holds, all in the words of [ByteWriter]:
+/// The contents of a server's snapshot, encoded with [ByteWriter]:
 ///
 /// ```
-/// time of the last change · how many messages were sent to servers · state of the host
-/// how many packets wait · each: role, index, message
-/// for each server, in the order of the configuration:
-///     incarnation · number received · number acknowledged
-///     number of the first message kept · how many · each message
+/// time of the last change · count of messages sent to servers · host state
+/// count of deferred packets · for each: role, index, message
+/// for each server, in configuration order:
+///     incarnation · last number received · last number acknowledged
+///     number of the first queued message · count · messages
 /// ```
 record HostState(
         long time, long sent, Supplier<byte[]> host, List<Host.Sent> waiting, List<Link> links) {
 
-    /// What is remembered of one server.
+    /// The saved sequence numbers and unacknowledged messages for one peer.
     record Link(
             long incarnation,
             long received,

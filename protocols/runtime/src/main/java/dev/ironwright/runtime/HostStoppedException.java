@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
-/// A host has stopped for good, since going on could break promises. The message is for people.
+/// Thrown when a server stops permanently because continuing would be unsafe, for example after
+/// a failed journal write.
 public final class HostStoppedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

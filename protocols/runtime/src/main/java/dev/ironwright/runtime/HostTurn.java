@@ -5,16 +5,17 @@ import dev.ironwright.runtime.Host.Reception;
 
 import java.util.HashSet;
 
-/// Lets a host do all that it can do by itself: take its own messages, act, take what it skipped before.
+/// Runs a host until it is idle: delivers self-addressed messages, runs enabled actions and
+/// retries deferred packets.
 final class HostTurn {
 
-    /// A turn ends after so many rounds, so that a host that can always do something does not keep it.
+    /// Limits the rounds per turn, so that an always-enabled action cannot starve I/O.
     private static final int ROUNDS = 64;
 
-    /// After so many turns that ended in this way, the host is known to be one that never rests.
-    private static final int RESTLESS = 100;
+    /// After this many consecutive turns hit the round limit, turns run at the idle rate.
+    private static final int MAX_BUSY_TURNS = 100;
 
-    /// What may wait where the protocol tolerates loss.
+    /// The limits on deferred packets if the protocol tolerates loss.
     private static final int PACKETS = 1000;
 
     private static final long BYTES = 4L << 20;
@@ -32,11 +33,11 @@ final class HostTurn {
         this.counters = counters;
     }
 
-    /// Goes on until nothing moves, or for long enough.
+    /// Runs rounds until the host is idle or the round limit is reached.
     ///
-    /// @param changed true when packets were taken before
-    /// @return true when another turn should follow at once
-    boolean settle(boolean changed) {
+    /// @param changed whether packets were delivered earlier in this turn
+    /// @return true if another turn should follow immediately
+    boolean runUntilIdle(boolean changed) {
         boolean news = host.drain() || changed;
         for (int round = 0; round < ROUNDS; round++) {
             boolean moved = receiveOwn();
@@ -51,7 +52,7 @@ final class HostTurn {
         }
         host.drain(); // A frame accounts for all messages of its steps.
         unsettled++;
-        return !host.self().outbox.isEmpty() || unsettled < RESTLESS;
+        return !host.self().outbox.isEmpty() || unsettled < MAX_BUSY_TURNS;
     }
 
     private boolean receiveOwn() {
@@ -76,8 +77,8 @@ final class HostTurn {
             if (heldBack.contains(packet.source)) {
                 continue;
             }
-            int place = waiting.place(packet);
-            switch (host.retry(place)) {
+            int index = waiting.index(packet);
+            switch (host.retry(index)) {
                 case TAKEN -> taken = true;
                 case MALFORMED -> counters.add(Count.MALFORMED);
                 case SKIPPED -> {
@@ -85,7 +86,7 @@ final class HostTurn {
                         heldBack.add(packet.source);
                     }
                     if (code.toleratesLoss() && packet.isStale()) {
-                        forget(place);
+                        dropDeferred(index);
                     }
                 }
             }
@@ -94,8 +95,8 @@ final class HostTurn {
         return taken;
     }
 
-    private void forget(int place) {
-        host.forget(place);
+    private void dropDeferred(int index) {
+        host.dropDeferred(index);
         counters.add(Count.SKIPPED_FORGOTTEN);
     }
 
@@ -105,21 +106,23 @@ final class HostTurn {
             // A client retransmits a packet that it still needs.
             for (int i = 0; i < waiting.size() && waiting.bytes() > options.bytesPerPeer(); ) {
                 if (host.peer(waiting.get(i).source) == null) {
-                    forget(i);
+                    dropDeferred(i);
                 } else {
                     i++;
                 }
             }
             if (waiting.bytes() > options.bytesPerPeer()) {
                 throw new HostStoppedException(
-                        "too many packets wait that no action takes, and the protocol does not tolerate loss: packets=%d bytes=%d limit=%d"
+                        ("no action accepts %d queued packets, whose %d bytes exceed the limit of"
+                             + " %d. The protocol does not tolerate loss, so add an action that"
+                             + " consumes them.")
                                 .formatted(
                                         waiting.size(), waiting.bytes(), options.bytesPerPeer()));
             }
             return;
         }
         while (waiting.size() > PACKETS || waiting.bytes() > BYTES) {
-            forget(0);
+            dropDeferred(0);
         }
     }
 }

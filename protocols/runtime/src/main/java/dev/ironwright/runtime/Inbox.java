@@ -3,10 +3,10 @@ package dev.ironwright.runtime;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/// Frames that have come and wait for a turn. What is too much is not taken.
+/// A bounded queue of received frames that the host loop has not processed yet.
 final class Inbox {
 
-    /// A frame and who sent it.
+    /// A received frame and its sender.
     @SuppressWarnings("ArrayRecordComponent")
     record Frame(HostName source, byte[] bytes) {}
 
@@ -20,7 +20,7 @@ final class Inbox {
         this.mostBytes = mostBytes;
     }
 
-    /// Adds a frame unless there are too many. One is never too large.
+    /// Adds a frame unless the queue is full. An empty queue accepts a frame of any size.
     boolean offer(HostName source, byte[] frame) {
         if (frames.size() >= mostFrames || (bytes > 0 && bytes + frame.length > mostBytes)) {
             return false;

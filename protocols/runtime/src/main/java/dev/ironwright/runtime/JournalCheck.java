@@ -7,19 +7,20 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/// What a host was and what its journal gives back, compared. For tests.
+/// Test support that verifies that replaying a journal restores a crashed host's state.
 public final class JournalCheck {
 
     private JournalCheck() {}
 
-    /// Opens a journal as the host has left it, any number of times.
+    /// Opens a fresh copy of the crashed host's journal on each call.
     public interface Opening {
         Journal open() throws IOException;
     }
 
-    /// Whether a journal gives back a host that has stopped, but for what it had not written yet.
+    /// Returns whether the journal, followed by any unwritten records, reproduces the host's
+    /// state.
     ///
-    /// @throws IOException when the journal cannot be read
+    /// @throws IOException if the journal cannot be read
     public static boolean isWhole(HostLoop stopped, HostSetup setup, Opening journal)
             throws IOException {
         var before = stopped.durable();

@@ -9,6 +9,12 @@ import java.util.function.Function;
 /// Reads and writes binary keys and values in a key-value service. Thread-safe.
 ///
 /// Futures complete on the client's thread. Cancelling one cancels the underlying request.
+///
+/// ```java
+/// var store = new KeyValueClient(client);
+/// store.set(key, value).join();
+/// Optional<byte[]> stored = store.get(key).join();
+/// ```
 public final class KeyValueClient {
 
     private static final int MARKER = 0xFF;

@@ -6,19 +6,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
-/// Carries messages to and from one server: each once and in order, also when either of them crashes.
+/// Delivers messages to and from one peer in order and without duplicates, even across crashes.
 ///
-/// Frames are sent only when all changes are on disk, so a message that is acknowledged is never
-/// forgotten, and a message that is repeated after a crash has the same number and the same bytes.
+/// Frames are sent only after the journal is synced. An acknowledged message is therefore
+/// durable, and a message resent after a crash has the same sequence number and contents.
+///
+/// A frame starts with a one-byte type. Except in a hello, the receiver's four-byte connection
+/// ID and a cumulative acknowledgement follow, and then:
 ///
 /// ```
-/// hello     1 byte 1 · see Hello
-/// messages  1 byte 2 · 4 echo of the receiver's connection · number acknowledged
-///           · number of the first message · each message; nothing after the acknowledgement when there is none
-/// the same  1 byte 3 · when the messages between this frame and those received are lost
-/// missing   1 byte 4 · the same without messages, when later ones have come than the next
-/// chunk     1 byte 5 · echo · number acknowledged · message number · length · offset · bytes
-/// progress  1 byte 6 · echo · number acknowledged · message number · bytes received of it
+/// 1 hello       see Hello
+/// 2 messages    first sequence number · messages (both absent in a bare acknowledgement)
+/// 3 after loss  like 2, but the sender has dropped the preceding messages
+/// 4 missing     nothing; reports a gap and requests retransmission
+/// 5 chunk       sequence number · message length · offset · bytes
+/// 6 progress    sequence number · bytes received of that message
 /// ```
 final class Link {
 
@@ -29,24 +31,24 @@ final class Link {
     private static final int CHUNK = 5;
     private static final int PROGRESS = 6;
 
-    /// Several messages in one frame have fewer bytes than this.
+    /// The size limit for batching messages into one frame.
     private static final int FRAME_BYTES = 1 << 16;
 
-    /// So much may be on its way without being acknowledged.
+    /// The maximum number of unacknowledged bytes in flight.
     static final long WINDOW_BYTES = 4L << 20;
 
-    /// Milliseconds for which an acknowledgement waits for messages to go with.
+    /// How long an acknowledgement waits to be piggybacked, in milliseconds.
     private static final long ACKNOWLEDGE_AFTER = 10;
 
-    /// Milliseconds that messages may be overtaken by others, and then between two reminders.
-    private static final long OVERTAKEN = 10;
+    /// The delays before the first and later reports of a gap, in milliseconds.
+    private static final long REORDER_MILLIS = 10;
 
     private static final long REMIND_AFTER = 100;
 
-    /// Large messages take their time: so many bytes get another millisecond.
+    /// The assumed bandwidth, which extends the timeout for large transfers.
     private static final long BYTES_PER_MILLI = 10_000;
 
-    /// Longer messages are not sent, and lost.
+    /// The maximum message size. Larger messages are dropped.
     static final int MOST_BYTES = TcpTransport.SERVER_FRAME - (1 << 10);
 
     private final DurableHost host;
@@ -56,25 +58,25 @@ final class Link {
     private final Backlog backlog;
     private final Chunks chunks;
 
-    /// The number of the next message to send, and the bytes of those sent before it.
+    /// The sequence number of the next message to send.
     private long next = 1;
 
-    private long onTheWay;
+    private long bytesInFlight;
     private final RetransmissionTimeout timeout;
     private long resendAt = Long.MAX_VALUE;
 
-    /// When to acknowledge at the latest, and the bytes received since it was last done.
+    /// The acknowledgement deadline, and the bytes received since the last acknowledgement.
     private long acknowledgeAt = Long.MAX_VALUE;
 
     private long unacknowledged;
 
-    /// Messages that came too early, and when to say that others are missing.
+    /// Out-of-order frames, and the time at which to report the gap before them.
     private final ReorderBuffer early = new ReorderBuffer(WINDOW_BYTES);
 
     private long missingAt = Long.MAX_VALUE;
 
-    /// True when the other misses the oldest messages.
-    private boolean othersMissing;
+    /// Whether the peer has requested retransmission of the oldest messages.
+    private boolean retransmitRequested;
 
     Link(
             DurableHost host,
@@ -101,7 +103,7 @@ final class Link {
     }
 
     boolean isAccepted() {
-        return handshake.isHeard();
+        return handshake.isComplete();
     }
 
     /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.
@@ -109,34 +111,34 @@ final class Link {
         host.fence(peer, incarnation);
         backlog.reset();
         chunks.discard();
-        sendAgain();
+        rewind();
         connected();
     }
 
     void connected() {
         early.clear();
         missingAt = Long.MAX_VALUE;
-        othersMissing = false;
+        retransmitRequested = false;
         handshake.begin();
     }
 
-    /// Takes a frame, and offers its messages to the host.
+    /// Processes a frame and delivers its messages to the host.
     ///
     /// @param accepting false to ignore the messages, which the peer then retransmits
-    /// @return how many messages there were
-    /// @throws IOException when this is no frame
+    /// @return the number of messages delivered
+    /// @throws IOException if the frame is malformed
     int receive(byte[] frame, boolean accepting) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(frame));
         int kind = in.read();
         if (kind < HELLO || kind > PROGRESS) {
-            throw new IOException("there is no such frame: kind=" + kind);
+            throw new IOException("unknown frame type " + kind);
         }
         if (kind == HELLO) {
             receiveHello(Hello.read(in));
         } else if (handshake.isCurrent(in.readFixedInt())) {
             acknowledged(in.readNumber());
             if (kind == MISSING) {
-                othersMissing = true;
+                retransmitRequested = true;
             } else if (kind == PROGRESS) {
                 chunks.acknowledge(in.readNumber(), in.readInt());
             } else if (accepting) {
@@ -150,13 +152,13 @@ final class Link {
 
     private void receiveHello(Hello hello) throws IOException {
         long known = peer.incarnation;
-        if (handshake.hear(hello)) {
+        if (handshake.receive(hello)) {
             if (known != 0 && known != peer.incarnation) {
                 backlog.reset();
                 chunks.discard();
             }
             acknowledged(hello.received());
-            sendAgain();
+            rewind();
         }
     }
 
@@ -189,25 +191,25 @@ final class Link {
         if (number > peer.received + 1) {
             if (!afterLoss) {
                 early.add(new ReorderBuffer.Frame(number, in, bytes));
-                missingAt = Math.min(missingAt, host.time + OVERTAKEN);
+                missingAt = Math.min(missingAt, host.time + REORDER_MILLIS);
                 return 0;
             }
             host.skipTo(peer, number);
         }
-        int messages = take(number, in);
+        int messages = deliverInOrder(number, in);
         for (var frame = early.next(peer.received + 1);
                 frame != null;
                 frame = early.next(peer.received + 1)) {
-            messages += take(frame.number(), frame.messages());
+            messages += deliverInOrder(frame.number(), frame.messages());
         }
         if (messages > 0) {
-            missingAt = early.isEmpty() ? Long.MAX_VALUE : host.time + OVERTAKEN;
+            missingAt = early.isEmpty() ? Long.MAX_VALUE : host.time + REORDER_MILLIS;
         }
         acknowledgeAt = Math.min(acknowledgeAt, host.time + ACKNOWLEDGE_AFTER);
         return messages;
     }
 
-    private int take(long first, ByteReader in) throws IOException {
+    private int deliverInOrder(long first, ByteReader in) throws IOException {
         int messages = 0;
         for (long number = first; in.hasMore(); number++) {
             var message = in.readBytes();
@@ -222,8 +224,7 @@ final class Link {
 
     private void acknowledged(long number) throws IOException {
         if (number >= peer.outbox.end()) {
-            throw new IOException(
-                    "a message is acknowledged that was never sent: number=" + number);
+            throw new IOException("the peer acknowledged the unsent message number " + number);
         }
         if (number <= peer.acknowledged) {
             return;
@@ -232,39 +233,39 @@ final class Link {
         host.acknowledge(peer, number);
         removed(before - peer.outbox.bytes());
         timeout.acknowledged(number, host.time);
-        resendAt = onTheWay > 0 ? lateAt() : Long.MAX_VALUE;
+        resendAt = bytesInFlight > 0 ? retransmitDeadline() : Long.MAX_VALUE;
     }
 
-    /// The oldest messages have gone, whether they had been sent or not.
+    /// Updates the send window after the oldest messages were removed from the outbox.
     private void removed(long bytes) {
-        onTheWay = next < peer.outbox.first() ? 0 : onTheWay - bytes;
+        bytesInFlight = next < peer.outbox.first() ? 0 : bytesInFlight - bytes;
         next = Math.max(next, peer.outbox.first());
     }
 
-    private long lateAt() {
-        return host.time + timeout.millis() + onTheWay / BYTES_PER_MILLI;
+    private long retransmitDeadline() {
+        return host.time + timeout.millis() + bytesInFlight / BYTES_PER_MILLI;
     }
 
-    private void sendAgain() {
+    private void rewind() {
         chunks.rewind();
         next = peer.outbox.first();
-        onTheWay = 0;
+        bytesInFlight = 0;
         resendAt = Long.MAX_VALUE;
     }
 
     /// True when [#send] would send something.
     boolean wantsToSend() {
-        return handshake.wantsToSpeak()
-                || (handshake.isHeard()
+        return handshake.isHelloDue()
+                || (handshake.isComplete()
                         && (hasMessages()
                                 || mustAcknowledge()
-                                || isLate()
-                                || othersMissing
-                                || isMissing()));
+                                || hasTimedOut()
+                                || retransmitRequested
+                                || isGapReportDue()));
     }
 
     private boolean hasMessages() {
-        if (next >= backlog.end() || onTheWay >= WINDOW_BYTES) {
+        if (next >= backlog.end() || bytesInFlight >= WINDOW_BYTES) {
             return false;
         }
         var message = peer.outbox.get(next);
@@ -276,39 +277,39 @@ final class Link {
         return acknowledgeAt <= host.time || unacknowledged > WINDOW_BYTES / 4;
     }
 
-    private boolean isLate() {
+    private boolean hasTimedOut() {
         return resendAt <= host.time;
     }
 
-    private boolean isMissing() {
+    private boolean isGapReportDue() {
         return missingAt <= host.time;
     }
 
-    /// Sends what is due. Everything that has changed must be on disk.
+    /// Emits the frames that are due. The caller must hold them until the journal is synced.
     void send(BiConsumer<HostName, byte[]> to) {
-        if (handshake.wantsToSpeak()) {
-            to.accept(peer.name, handshake.speak().write());
+        if (handshake.isHelloDue()) {
+            to.accept(peer.name, handshake.nextHello().write());
         }
-        if (!handshake.isHeard()) {
+        if (!handshake.isComplete()) {
             return;
         }
-        if (isLate()) {
+        if (hasTimedOut()) {
             counters.add(Count.RESENDS);
             timeout.late();
-            sendAgain();
+            rewind();
         }
         long oldest = peer.outbox.first();
-        if (othersMissing && oldest < next) {
+        if (retransmitRequested && oldest < next) {
             to.accept(peer.name, frame(oldest, endOfFrame(oldest, next)));
         }
-        othersMissing = false;
+        retransmitRequested = false;
         while (hasMessages()) {
             to.accept(peer.name, chunks.isLarge(peer.outbox.get(next)) ? chunk() : messages());
         }
         if (chunks.isProgressDue()) {
             to.accept(peer.name, chunks.progress(start(PROGRESS, 32)));
         }
-        if (isMissing()) {
+        if (isGapReportDue()) {
             to.accept(peer.name, start(MISSING, 16).finish());
             missingAt = host.time + REMIND_AFTER;
         }
@@ -320,7 +321,7 @@ final class Link {
     private byte[] chunk() {
         backlog.transmitted(next + 1);
         counters.add(Count.CHUNKS_SENT);
-        resendAt = lateAt() + WINDOW_BYTES / BYTES_PER_MILLI;
+        resendAt = retransmitDeadline() + WINDOW_BYTES / BYTES_PER_MILLI;
         return chunks.next(start(CHUNK, 32), next, peer.outbox.get(next));
     }
 
@@ -329,17 +330,17 @@ final class Link {
         backlog.transmitted(end);
         var frame = frame(next, end);
         timeout.sent(next, host.time);
-        boolean first = onTheWay == 0;
+        boolean first = bytesInFlight == 0;
         for (; next < end; next++) {
-            onTheWay += Outbox.cost(peer.outbox.get(next));
+            bytesInFlight += Outbox.cost(peer.outbox.get(next));
         }
         if (first) {
-            resendAt = lateAt();
+            resendAt = retransmitDeadline();
         }
         return frame;
     }
 
-    /// The number after the last message that goes into one frame.
+    /// Returns the exclusive end of the range of messages that fits in one frame.
     private long endOfFrame(long from, long limit) {
         var outbox = peer.outbox;
         long end = from;
@@ -370,13 +371,13 @@ final class Link {
         return frame.finish();
     }
 
-    /// Every frame acknowledges.
+    /// Starts a frame with the common header, which includes the acknowledgement.
     private ByteWriter start(int kind, int capacity) {
         acknowledgeAt = Long.MAX_VALUE;
         unacknowledged = 0;
         return new ByteWriter(capacity)
                 .put(kind)
-                .putInt(handshake.other())
+                .putInt(handshake.peerConnection())
                 .putNumber(peer.received);
     }
 }

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Who is connected to a server, by name.
-///
-/// A name belongs to the process that came with it, until its connection ends.
+/// Maps the names of connected servers and clients to their connections. No other process can
+/// claim a name while its connection is open.
 final class Neighbours {
 
     /// The role of those who are no servers.
@@ -26,9 +25,9 @@ final class Neighbours {
         this.names = names;
     }
 
-    /// Lets a host in that said who it is.
+    /// Registers a connection under the name in its greeting.
     ///
-    /// @throws RefusedException when it cannot be that one
+    /// @throws RefusedException if the name is unknown, uncertified or in use
     void enter(Connection connection, Greeting hello) throws RefusedException {
         var host = hello.host();
         if (host.role().equals(CLIENT)) {
@@ -37,7 +36,9 @@ final class Neighbours {
         }
         if (!names.contains(host) || host.equals(self) || hello.names() != 1) {
             throw new RefusedException(
-                    Closing.WRONG_NAME, "%s expects no %s".formatted(self, host));
+                    Closing.WRONG_NAME,
+                    "%s has no peer named %s; check the configuration and --host"
+                            .formatted(self, host));
         }
         Tls.checkName(connection.channel(), host);
         var before = servers.get(host);
@@ -61,10 +62,11 @@ final class Neighbours {
         if (known != null && known.process() != hello.process()) {
             throw new RefusedException(
                     Closing.WRONG_NAME,
-                    "another process is connected to %s as %s".formatted(self, known.host()));
+                    "another process is connected to %s as %s; stop one of them"
+                            .formatted(self, known.host()));
         }
         leave(before);
-        before.close(Closing.HERE, "there is a newer connection");
+        before.close(Closing.HERE, "replaced by a newer connection");
     }
 
     /// Forgets a connection that is closed, unless there is a newer one.

@@ -9,11 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A conversation in which every request has a number, and its answer has the same.
+/// A client session that matches responses to requests by sequence number.
 ///
-/// Asks the server that served it last, and all of them when it has to ask again. Where every server
-/// answers, that alone does not tell which of them serves: one that leaves requests waiting is
-/// asked only when no other one answers.
+/// A request goes to the presumed leader, and a retry goes to all servers. Followers may reply
+/// too, so after a retry the session prefers the responsive server with the fewest timeouts.
 public final class NumberedSession implements ClientSession {
 
     /// A server that answered none of so many requests may be gone.
@@ -50,26 +49,26 @@ public final class NumberedSession implements ClientSession {
 
     private boolean duplicated;
 
-    /// How the protocol says requests and answers.
+    /// Encodes requests as protocol messages and decodes responses.
     public interface Wording {
 
-        /// The message for a request.
+        /// Encodes a request.
         ///
-        /// @throws IllegalArgumentException when the request cannot be said
+        /// @throws IllegalArgumentException if the protocol cannot represent it
         byte[] request(long number, byte[] content);
 
-        /// What a message answers, when it is an answer.
+        /// Decodes a response, or returns empty for any other message.
         Optional<Answer> answer(byte[] message);
     }
 
-    /// An answer to the request with this number.
+    /// A decoded response and the sequence number of its request.
     @SuppressWarnings("ArrayRecordComponent")
     public record Answer(long number, byte[] content) {}
 
-    /// @param servers whom a client may ask; the first one is asked first
+    /// Creates a session that initially sends to the first of the servers.
     public NumberedSession(List<HostName> servers, Wording wording) {
         if (servers.isEmpty()) {
-            throw new IllegalArgumentException("there is no server to ask");
+            throw new IllegalArgumentException("a client session requires at least one server");
         }
         this.servers = List.copyOf(servers);
         this.wording = wording;
@@ -121,7 +120,9 @@ public final class NumberedSession implements ClientSession {
     @Override
     public List<Host.Sent> ask(byte[] request) {
         if (waits) {
-            throw new IllegalStateException("a request waits for its answer: number=" + number);
+            throw new IllegalStateException(
+                    "a session allows one request at a time; wait for the response to request "
+                            + number);
         }
         message = say(number + 1, request);
         number++;
@@ -165,7 +166,7 @@ public final class NumberedSession implements ClientSession {
         return duplicated && !server.equals(preferred);
     }
 
-    /// The one that answers when it is asked alone.
+    /// Returns the preferred server, unless the last request had to be retried.
     @Override
     public Optional<HostName> leader() {
         return number == 0 || asksAll ? Optional.empty() : Optional.of(preferred);

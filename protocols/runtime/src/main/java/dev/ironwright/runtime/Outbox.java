@@ -3,10 +3,10 @@ package dev.ironwright.runtime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Messages for one server that it has not acknowledged yet, numbered from 1 in the order sent.
+/// A ring buffer of the unacknowledged messages to one peer, with sequence numbers from 1.
 final class Outbox {
 
-    /// What a message costs besides its bytes, about.
+    /// The approximate memory overhead per message, in bytes.
     private static final int OVERHEAD = 32;
 
     private byte[][] ring = new byte[16][];
@@ -19,17 +19,17 @@ final class Outbox {
         return (long) message.length + OVERHEAD;
     }
 
-    /// The number of the oldest message here; when there is none, of the next.
+    /// Returns the oldest sequence number, or [#end] if the outbox is empty.
     long first() {
         return first;
     }
 
-    /// The number that the next message will have.
+    /// Returns the sequence number of the next message to be added.
     long end() {
         return end;
     }
 
-    /// What the largest message costs that was added since it was empty.
+    /// Returns the cost of the largest message added since the outbox was last empty.
     long largest() {
         return largest;
     }
@@ -42,7 +42,7 @@ final class Outbox {
         return bytes;
     }
 
-    /// Without the oldest message, which is never too large to wait.
+    /// Returns the size without the oldest message, which is exempt from the queue limit.
     long bytesBehindFirst() {
         return isEmpty() ? 0 : bytes - cost(get(first));
     }
@@ -90,12 +90,12 @@ final class Outbox {
         add(newest);
     }
 
-    /// What is here counts from 1 again, for a server that knows nothing.
+    /// Renumbers the messages from 1, for a replacement peer.
     void renumber() {
         restore(1, messages());
     }
 
-    /// Makes it what it was.
+    /// Replaces the contents with messages that start at the given sequence number.
     void restore(long number, List<byte[]> messages) {
         ring = new byte[16][];
         first = number;

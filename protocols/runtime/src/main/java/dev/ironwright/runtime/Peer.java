@@ -1,16 +1,17 @@
 package dev.ironwright.runtime;
 
-/// What a host remembers of a server, also after a restart. Of itself it remembers what it sent itself.
+/// A server's persistent state for one cluster member: its identity, sequence numbers and
+/// outgoing queue. The server's own entry queues self-addressed messages.
 final class Peer {
 
     final HostName name;
 
-    /// The server's place in the list of all.
+    /// The index in the configuration's server list.
     final int index;
 
     final Outbox outbox = new Outbox();
 
-    /// Who the server was when they first met, or 0.
+    /// The random ID of the member's data directory, or 0 if unknown.
     long incarnation;
 
     /// The number of the last message that came from it.
@@ -27,7 +28,7 @@ final class Peer {
         this.index = index;
     }
 
-    /// Another takes its place, and knows nothing.
+    /// Resets the sequence numbers for a new incarnation.
     void replaceBy(long another) {
         incarnation = another;
         received = 0;

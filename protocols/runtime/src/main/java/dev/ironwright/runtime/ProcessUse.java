@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/// What this process takes of the machine.
+/// Measures the CPU time and memory usage of this process.
 public final class ProcessUse {
 
     private static final Path STATUS = Path.of("/proc/self/status");
@@ -21,7 +21,7 @@ public final class ProcessUse {
 
     private ProcessUse() {}
 
-    /// Figures with their names, for programs.
+    /// Returns the current measurements, keyed as in `/status.json`.
     public static Map<String, Object> now() {
         var use = new LinkedHashMap<String, Object>();
         use.put("id", ProcessHandle.current().pid());
@@ -49,7 +49,7 @@ public final class ProcessUse {
                 .sum();
     }
 
-    /// The memory that the system gave the process; only Linux tells.
+    /// Returns the resident set size, which is available only on Linux.
     private static OptionalLong residentBytes() {
         if (!Files.isReadable(STATUS)) {
             return OptionalLong.empty();

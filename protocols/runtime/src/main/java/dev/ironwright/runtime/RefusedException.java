@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-/// The other side of a connection is not one to talk to. Its message goes to both sides.
+/// Thrown to reject a connection. During the greeting, the reason is also sent to the peer.
 final class RefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -4,15 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.TreeMap;
 
-/// Frames that overtook others on their way, until what is missing before them has come.
+/// Buffers out-of-order frames until the preceding messages arrive.
 final class ReorderBuffer {
 
     private final long limit;
     private final TreeMap<Long, Frame> frames = new TreeMap<>();
     private long bytes;
 
-    /// @param number of the first message
-    /// @param messages not read yet
+    /// A buffered frame: its first sequence number, undecoded messages and size.
     record Frame(long number, ByteReader messages, int bytes) {}
 
     /// @param limit when more bytes than these wait, no frame is added

@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes a host again what it was, from what its journal has kept.
+/// Recovers a host by loading its snapshot and replaying its journal. Recovery fails if the
+/// replay diverges from the recorded run.
 final class Replaying implements Journal.Replay {
 
     private final DurableHost durable;
@@ -77,9 +78,9 @@ final class Replaying implements Journal.Replay {
 
     private void replay(ByteReader in) throws IOException {
         while (in.hasMore()) {
-            repeat(Change.of(in.read()), in);
-            // It acts when it did so before, and at no other time.
-            durable.expectNothing();
+            apply(Change.of(in.read()), in);
+            // Actions must run only where the journal recorded them.
+            durable.suppressImplicitActions();
             durable.drain();
         }
         durable.takeReplies();
@@ -87,21 +88,21 @@ final class Replaying implements Journal.Replay {
         durable.log().begin(durable.time);
     }
 
-    private void repeat(Change change, ByteReader in) throws IOException {
+    private void apply(Change change, ByteReader in) throws IOException {
         switch (change) {
             case TIME -> durable.advance(in.readNumber());
             case TAKEN -> expect(Reception.TAKEN, receive(in));
             case KEPT -> expect(Reception.SKIPPED, receive(in));
-            case PASSED_OVER -> passOver(peer(in));
+            case PASSED_OVER -> skipMalformed(peer(in));
             case OWN_TAKEN -> expect(Reception.TAKEN, durable.receiveOwn());
             case OWN_KEPT -> expect(Reception.SKIPPED, durable.receiveOwn());
             case RETRIED -> expect(Reception.TAKEN, durable.retry(in.readInt()));
-            case FORGOTTEN -> durable.forget(in.readInt());
+            case FORGOTTEN -> durable.dropDeferred(in.readInt());
             case ACTED -> act(in.readNumber());
-            case MET -> durable.meet(peer(in), in.readLong());
+            case MET -> durable.learnIncarnation(peer(in), in.readLong());
             case ADMITTED -> durable.admit(peer(in), in.readLong());
             case ACKNOWLEDGED -> durable.acknowledge(peer(in), in.readNumber());
-            case LOST -> durable.lose(peer(in), in.readNumber());
+            case LOST -> durable.dropQueuedBefore(peer(in), in.readNumber());
             case SKIPPED_TO -> durable.skipTo(peer(in), in.readNumber());
             case OUTPUT_DIGEST -> verify("output", in.readFixedInt(), durable.digests.takeOutput());
             case STATE_DIGEST ->
@@ -119,7 +120,7 @@ final class Replaying implements Journal.Replay {
         return durable.receive(server == 0 ? in.readName() : peer(server).name, in.readBytes());
     }
 
-    private void passOver(Peer peer) {
+    private void skipMalformed(Peer peer) {
         if (peer == durable.self()) {
             peer.outbox.removeBefore(peer.outbox.first() + 1);
         } else {
@@ -139,7 +140,7 @@ final class Replaying implements Journal.Replay {
 
     private Peer peer(int server) throws IOException {
         if (server < 1 || server > setup.hosts().size()) {
-            throw new IOException("there is no such server: place=" + server);
+            throw new IOException("the journal refers to the unknown server number " + server);
         }
         return durable.peers().get(server - 1);
     }
@@ -155,7 +156,8 @@ final class Replaying implements Journal.Replay {
     private static void expect(Object was, Object is) throws IOException {
         if (!was.equals(is)) {
             throw new IOException(
-                    "replaying the journal diverged from the original run: was=%s is=%s. Start the server with the code that wrote the journal."
+                    ("replaying the journal diverged from the original run: expected %s but got %s."
+                                    + " Start the server with the code that wrote the journal.")
                             .formatted(was, is));
         }
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What operators can learn from a host whose model is marked `@Replicated`.
+/// Exposes leadership, membership and state rebuilding for a host whose model is `@Replicated`.
 public interface ReplicaView {
 
     /// Returns whether the host considers itself the leader.

@@ -1,9 +1,7 @@
 package dev.ironwright.runtime;
 
-/// How long to wait for an acknowledgement before messages are sent again: longer each time.
-///
-/// Where frames are lost only together with their connection, half a second is the least. Otherwise it
-/// is four times as long as acknowledgements take, as TCP does.
+/// Computes a link's retransmission timeout, with exponential backoff. It starts at 500 ms over
+/// TCP, and at four times the smoothed round-trip time (40 to 500 ms) over UDP.
 final class RetransmissionTimeout {
 
     private static final long CALM = 500;
@@ -45,7 +43,7 @@ final class RetransmissionTimeout {
         now = least;
     }
 
-    /// Nothing was acknowledged in time. What is sent again says nothing of how long it takes.
+    /// Backs off after a timeout. Retransmitted messages give no valid round-trip sample.
     void late() {
         timed = 0;
         least = Math.min(CALM, 2 * least);

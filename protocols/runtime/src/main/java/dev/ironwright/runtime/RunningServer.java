@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,7 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// One server of a cluster, running in this process.
+/// One server of a cluster, embedded in this process.
+///
+/// ```java
+/// var self = new HostName("replica", 0);
+/// try (var server = RunningServer.start(code, self, configuration, System.err::println)) {
+///     server.failure().join();
+/// }
+/// ```
 public final class RunningServer implements AutoCloseable {
 
     private static final int PATIENCE_SECONDS = 2;
@@ -55,14 +63,15 @@ public final class RunningServer implements AutoCloseable {
                 configuration, new TcpTransport.Runner(loop, admin::turn, failure::complete));
     }
 
-    /// What a server has open before it runs.
+    /// The resources that are created before the server starts.
     private record Open(TcpTransport transport, Counters counters, Consumer<String> reports) {}
 
-    /// Starts a server where the configuration says.
+    /// Recovers a server from its data directory, if any, and starts it on its configured
+    /// address.
     ///
-    /// @param reports told what people should know, a line each
-    /// @throws IOException when an address, a folder or a certificate cannot be used
-    /// @throws IllegalArgumentException when a parameter is out of its range
+    /// @param reports receives warnings, one line each
+    /// @throws IOException if the address, data directory or certificates cannot be used
+    /// @throws IllegalArgumentException if a parameter is out of range
     public static RunningServer start(
             HostCode code,
             HostName self,
@@ -109,7 +118,7 @@ public final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// What a journal repeats is in the log already.
+    /// Opens the step log after recovery, so that replayed steps are not logged twice.
     private Optional<StepLog> openLog(HostSetup setup, ClusterConfiguration configuration)
             throws IOException {
         if (configuration.log().isEmpty()) {
@@ -120,7 +129,11 @@ public final class RunningServer implements AutoCloseable {
         try {
             loop.watch(opened);
         } catch (UncheckedIOException e) {
-            throw new IOException(e.getMessage() + ": " + e.getCause(), e);
+            throw new IOException(
+                    e.getMessage()
+                            + ": "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
         }
         return Optional.of(opened);
     }
@@ -135,7 +148,7 @@ public final class RunningServer implements AutoCloseable {
                 StatusPage.open(configuration.statusPort(setup.self()), title, this::status));
     }
 
-    /// Where clients and other servers connect.
+    /// Returns the address on which the server listens.
     public InetSocketAddress address() {
         return transport.address();
     }
@@ -145,19 +158,19 @@ public final class RunningServer implements AutoCloseable {
         return page.map(StatusPage::port);
     }
 
-    /// Done when the host has stopped for good, since going on could break promises.
+    /// Returns a future that completes with the cause if the server stops on a fatal error.
     public CompletableFuture<Throwable> failure() {
         return failure;
     }
 
-    /// What the server is doing, under the names of `/status.json`.
+    /// Returns the contents of `/status.json`.
     Map<String, Object> status() throws ExecutionException, InterruptedException, TimeoutException {
         return transport.submit(status::now).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /// Stops the server, puts everything on disk, and closes what is open.
+    /// Stops the server, writes a final snapshot and releases its resources.
     ///
-    /// @throws IOException when the journal could not be written to its end
+    /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
         redis.ifPresent(RedisListener::close);

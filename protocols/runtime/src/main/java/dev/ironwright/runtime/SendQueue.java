@@ -8,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/// What one connection still has to send.
-///
-/// Small frames of a turn share a buffer and leave together. When the other side is slow, frames wait
-/// as they are, and are copied piece by piece as it reads.
+/// A connection's bounded queue of outgoing frames. Small frames are coalesced into one buffer.
+/// Under backpressure, frames are copied to the socket incrementally.
 final class SendQueue {
 
     /// The most bytes that are copied at once.

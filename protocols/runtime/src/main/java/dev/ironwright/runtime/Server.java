@@ -36,9 +36,9 @@ public final class Server {
         err = System.err;
     }
 
-    /// Runs the protocol that a class is the code of.
+    /// Runs a server or a cluster command.
     ///
-    /// @param args the name of the class, a [HostCode], then the options
+    /// @param args the name of a [HostCode] class, followed by the options
     public static void main(String[] args) {
         if (args.length == 0 || args[0].startsWith("-")) {
             System.err.println("usage: CODE_CLASS " + USAGE);
@@ -52,14 +52,15 @@ public final class Server {
                             .getDeclaredConstructor()
                             .newInstance();
         } catch (ReflectiveOperationException | ClassCastException e) {
-            System.err.println("this class is no protocol that can run: " + args[0]);
+            System.err.println(
+                    "expected the name of a HostCode class on the class path, but got " + args[0]);
             System.exit(UNUSABLE);
             return;
         }
         main(code, Arrays.copyOfRange(args, 1, args.length));
     }
 
-    /// Runs until the process is told to end, and then ends it.
+    /// Runs a server until it is terminated, or runs a cluster command. Then exits the JVM.
     ///
     /// @param args the options `--host` and `--config`, or one of the [ClusterCommands]
     public static void main(HostCode code, String[] args) {
@@ -105,15 +106,17 @@ public final class Server {
         }
     }
 
-    /// @param endsWithInput true when the process ends as soon as its standard input does, which it
-    ///     does when whoever started it is gone
+    /// A server's command-line options.
+    ///
+    /// @param endsWithInput whether to exit when standard input closes, as it does when the
+    ///   parent dies
     private record Options(String host, Path config, boolean endsWithInput) {}
 
     private static void endWithInput() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException _) {
-            // Then it has ended as well.
+            // Treat a read error as the end of input.
         }
         System.exit(0);
     }
@@ -128,8 +131,7 @@ public final class Server {
                 case "--host" -> host = value;
                 case "--config" -> config = value;
                 case ENDS_WITH_INPUT -> endsWithInput = value.equals("true");
-                default ->
-                        throw new BadConfigurationException("there is no option " + args.get(at));
+                default -> throw new BadConfigurationException("unknown option " + args.get(at));
             }
         }
         if (host.isEmpty() || config.isEmpty() || args.size() % 2 != 0) {
@@ -145,7 +147,7 @@ public final class Server {
                 .findFirst()
                 .orElseThrow(() ->
                         new BadConfigurationException(
-                                "there is no host %s, only %s"
+                                "unknown host %s; use one of %s"
                                         .formatted(name, configuration.servers())));
     }
 
@@ -177,7 +179,7 @@ public final class Server {
         return FAILED;
     }
 
-    /// A process that is told to end, and does, has not failed.
+    /// A clean shutdown on a signal exits with status 0.
     private void stop(RunningServer server, ServerLog log) {
         boolean failed = server.failure().isDone();
         try {

@@ -10,12 +10,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/// A client's connections, one to each server, shared by all its sessions.
-///
-/// Everything happens on one thread of their own, [#execute] brings there what others want.
+/// A client's connections, one per server, shared by all its sessions. They are confined to one
+/// I/O thread; other threads submit work with [#execute].
 public final class ServerConnections implements Executor, AutoCloseable {
 
-    /// The most sessions of a process.
+    /// The maximum number of sessions per client.
     public static final int MOST_SESSIONS = Greeting.MOST_NAMES;
 
     private static final int QUEUE = 1 << 26;
@@ -30,18 +29,16 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private final List<Dialer> dialers = new ArrayList<>();
     private boolean retired;
 
-    /// Hears from the servers, on the thread of the connections.
+    /// Receives a client's connection events and messages, on the I/O thread.
     public interface Listener {
 
-        /// There is a connection to this server.
+        /// Called when a connection is established.
         void connected(HostName server);
 
-        /// The connection to this server ended, with all that was on its way.
+        /// Called when a connection closes. Messages in flight may be lost.
         void disconnected(HostName server);
 
-        /// A server says something to one of the sessions.
-        ///
-        /// @return true when somebody has waited for it
+        /// Handles a message for a session. Returns false if it was a redundant reply.
         boolean received(HostName server, HostName session, byte[] message);
     }
 
@@ -55,10 +52,10 @@ public final class ServerConnections implements Executor, AutoCloseable {
                         Greeting.Cluster.of(configuration), first, sessions, random.nextLong());
     }
 
-    /// Has no connection yet.
+    /// Creates an instance that connects when [#start] is called.
     ///
-    /// @param sessions how many names the client needs
-    /// @throws IOException when the certificates cannot be used
+    /// @param sessions the number of session names to reserve
+    /// @throws IOException if the TLS certificates cannot be loaded
     public static ServerConnections of(ClusterConfiguration configuration, int sessions)
             throws IOException {
         var endpoint = new Endpoint(Neighbours.CLIENT, Tls.of(configuration));
@@ -94,7 +91,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
                 .forEach(it -> it.close(Closing.HERE, "the sessions have ended"));
     }
 
-    /// Connects to all servers, again and again until it is closed.
+    /// Connects to all servers, and keeps reconnecting until closed.
     public void start(Listener listener) {
         execute(() -> configuration.servers().forEach(server -> dial(server, listener)));
     }
@@ -122,9 +119,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return session.index() - hello.host().index();
     }
 
-    /// Sends a message; it leaves when all was done that is being done.
+    /// Queues a message, which is flushed after the I/O thread's current tasks.
     ///
-    /// @return false when there is no connection
+    /// @return false if the server is disconnected or its queue is full
     public boolean send(HostName session, HostName server, byte[] message) {
         var connection = servers.get(server);
         if (connection == null || !connection.send(session.index(), message)) {
@@ -154,25 +151,25 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return !servers.isEmpty();
     }
 
-    /// Why there is no connection to a server, for people. For all threads.
+    /// Returns the last connection error for each disconnected server. Thread-safe.
     public Map<HostName, String> problems() {
         return problems;
     }
 
-    /// Does something on the thread of the connections.
+    /// Runs a task on the I/O thread.
     ///
-    /// @throws java.util.concurrent.RejectedExecutionException when they are closed
+    /// @throws java.util.concurrent.RejectedExecutionException if the connections are closed
     @Override
     public void execute(Runnable task) {
         endpoint.loop().execute(task);
     }
 
-    /// Does something again and again on the thread of the connections.
+    /// Runs a task periodically on the I/O thread.
     public void every(int millis, Runnable task) {
         var _ = endpoint.loop().scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    /// True when it is the thread of the connections that asks.
+    /// Returns true if called on the I/O thread.
     public boolean isOwnThread() {
         return endpoint.loop().inEventLoop();
     }
@@ -213,7 +210,8 @@ public final class ServerConnections implements Executor, AutoCloseable {
                 throws RefusedException {
             if (!Neighbours.owns(hello, client)) {
                 throw new RefusedException(
-                        Closing.WRONG_NAME, "%s answers somebody else".formatted(server));
+                        Closing.WRONG_NAME,
+                        "%s sent a reply addressed to another client".formatted(server));
             }
             var session = new HostName(Neighbours.CLIENT, client);
             connection.heard(listener.received(server, session, frame));

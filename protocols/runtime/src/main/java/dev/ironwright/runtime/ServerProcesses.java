@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// The servers of a cluster as processes of this machine, on loopback: each can be stopped and started,
-/// and all end with this process.
+/// Runs a local cluster as child processes on loopback. Each server can be killed and
+/// restarted, and all exit with this process.
 public final class ServerProcesses implements AutoCloseable {
 
     private static final int FIRST_PORT = 20_000;
@@ -39,13 +39,13 @@ public final class ServerProcesses implements AutoCloseable {
         this.configuration = configuration;
     }
 
-    /// What the servers of a local cluster are configured with.
+    /// The settings of a local cluster.
     ///
-    /// @param servers how many there are of each role
-    /// @param parameters those that do not keep their default
-    /// @param onDisk false when a server forgets everything as it stops
-    /// @param log the folder for a [StepLog] of each server, when they write one
-    /// @param udp true when servers send each other short packets by UDP
+    /// @param servers the number of servers of each role
+    /// @param parameters overrides of the protocol's default parameters
+    /// @param onDisk whether servers persist their state
+    /// @param log the directory for each server's [StepLog]; empty to disable step logging
+    /// @param udp whether servers exchange small frames over UDP
     public record Setting(
             Map<String, Integer> servers,
             Map<String, String> parameters,
@@ -53,13 +53,14 @@ public final class ServerProcesses implements AutoCloseable {
             Optional<Path> log,
             boolean udp) {
 
-        /// With TCP alone, and without logs.
+        /// Creates settings without UDP or step logs.
         public Setting(
                 Map<String, Integer> servers, Map<String, String> parameters, boolean onDisk) {
             this(servers, parameters, onDisk, Optional.empty(), false);
         }
 
-        /// So many servers of the first role and one of each other.
+        /// Returns settings for `first` durable servers of the first role and one of every
+        /// other role.
         public static Setting of(HostCode code, int first, Map<String, String> parameters) {
             var servers = new HashMap<String, Integer>();
             code.serverRoles().forEach(role -> servers.put(role, 1));
@@ -70,10 +71,10 @@ public final class ServerProcesses implements AutoCloseable {
 
     /// Starts all servers.
     ///
-    /// @param command starts a server when `--host NAME --config FILE` is added to it
-    /// @param folder for the configuration, what the servers print, and their data
-    /// @throws BadConfigurationException when the protocol refuses the setting
-    /// @throws IOException when a process cannot be started
+    /// @param command the server command, to which `--host NAME --config FILE` is appended
+    /// @param folder receives the configuration and the servers' output and data
+    /// @throws BadConfigurationException if the settings are invalid for the protocol
+    /// @throws IOException if a process cannot be started
     public static ServerProcesses start(
             HostCode code, List<String> command, Path folder, Setting setting)
             throws BadConfigurationException, IOException {
@@ -131,7 +132,7 @@ public final class ServerProcesses implements AutoCloseable {
         return String.join("\n", lines) + "\n";
     }
 
-    /// So many ports in a row that nobody listens on now, below those that the system gives out.
+    /// Finds consecutive free ports below the ephemeral range, and returns the first.
     private static int freePorts(int count) throws IOException {
         int start =
                 FIRST_PORT + (int) (ProcessHandle.current().pid() * 64 % (LAST_PORT - FIRST_PORT));
@@ -141,7 +142,9 @@ public final class ServerProcesses implements AutoCloseable {
                 return first;
             }
         }
-        throw new IOException("no ports are free: from=%d to=%d".formatted(FIRST_PORT, LAST_PORT));
+        throw new IOException(
+                "not enough consecutive ports are free between %d and %d; stop unused servers"
+                        .formatted(FIRST_PORT, LAST_PORT));
     }
 
     private static boolean areFree(int first, int count) {
@@ -156,12 +159,12 @@ public final class ServerProcesses implements AutoCloseable {
         return true;
     }
 
-    /// What clients connect with.
+    /// Returns the configuration with which clients can connect.
     public ClusterConfiguration configuration() {
         return configuration;
     }
 
-    /// Starts a server that does not run.
+    /// Starts a server unless it is already running.
     public synchronized void start(HostName server) throws IOException {
         if (isRunning(server)) {
             return;
@@ -183,7 +186,7 @@ public final class ServerProcesses implements AutoCloseable {
                         .start());
     }
 
-    /// Ends a server at once, as a loss of power would.
+    /// Kills a server without a clean shutdown.
     public synchronized void kill(HostName server) throws InterruptedException {
         var process = processes.get(server);
         if (process != null) {
@@ -196,7 +199,7 @@ public final class ServerProcesses implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /// What a server says of itself; empty while it does not answer.
+    /// Fetches a server's `/status.json`, or returns empty if it does not respond.
     public Optional<JsonObject> status(HostName server) {
         if (!isRunning(server)) {
             return Optional.empty();
@@ -221,7 +224,7 @@ public final class ServerProcesses implements AutoCloseable {
         if (!Files.exists(file)) {
             return List.of();
         }
-        // What called whom says little to a reader of the last lines.
+        // Omit stack frames.
         var lines =
                 Files.readAllLines(file).stream().filter(line -> !line.startsWith("\t")).toList();
         return lines.subList(Math.max(0, lines.size() - count), lines.size());
@@ -231,7 +234,7 @@ public final class ServerProcesses implements AutoCloseable {
         return folder.resolve(server + ".txt");
     }
 
-    /// Ends all servers: first it asks them to.
+    /// Shuts all servers down, and kills those still running after five seconds.
     @Override
     public synchronized void close() {
         processes.values().forEach(Process::destroy);

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Gathers what a server says of itself: names, and values that are numbers, texts or maps of them.
+/// Collects a server's state and statistics for the status page and metrics.
 final class ServerStatus {
 
     private final HostSetup setup;

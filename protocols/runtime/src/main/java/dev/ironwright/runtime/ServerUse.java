@@ -7,10 +7,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// What all servers of a cluster take of this machine, as their status pages say.
-///
-/// @param processorMicros the processor time since they began
-/// @param residentBytes their memory
+/// The total CPU time and resident memory of a local cluster, read from its status pages.
 record ServerUse(long processorMicros, long residentBytes) {
 
     private static final int PATIENCE_MILLIS = 5_000;

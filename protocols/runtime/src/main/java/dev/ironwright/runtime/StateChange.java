@@ -10,11 +10,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tells whether a step has changed the state of a host.
-///
-/// A step that changes a large map nearly always changes a number or a size as well. These are looked
-/// at first, since comparing two maps costs as much as there is in them. What is the same object needs no
-/// look at all.
+/// Detects whether a step changed a host's state, usually without comparing large collections.
+/// Identity, scalar fields and collection sizes are compared before falling back to `equals`.
 @SuppressWarnings("ReferenceEquality")
 public final class StateChange {
 
@@ -30,7 +27,7 @@ public final class StateChange {
 
     private StateChange() {}
 
-    /// True when the two are not equal.
+    /// Returns true if the states are not equal.
     public static boolean isBetween(Record before, Record after) {
         return before != after && (differAtSight(before, after) || !before.equals(after));
     }
@@ -80,7 +77,7 @@ public final class StateChange {
         }
     }
 
-    /// None for a record that says itself what is equal: the method that the compiler writes is final.
+    /// Returns no accessors for a record with a custom `equals`. The implicit one is final.
     private static MethodHandle[] accessors(Class<?> type) {
         try {
             var equals = type.getMethod("equals", Object.class);
@@ -96,7 +93,8 @@ public final class StateChange {
             }
             return accessors;
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a record cannot be read: type=" + type, e);
+            throw new IllegalStateException(
+                    "cannot access the components of the record " + type.getName(), e);
         }
     }
 }

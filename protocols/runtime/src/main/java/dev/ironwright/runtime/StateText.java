@@ -8,10 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The state of a host as texts for people, which stay short however much is in it.
-///
-/// Says what `toString` says, but of a collection only the first elements and how many there are
-/// besides.
+/// Formats a host's state like `toString`, but truncates long collections and strings.
 public final class StateText {
 
     private static final int ELEMENTS = 20;
@@ -21,7 +18,7 @@ public final class StateText {
 
     private StateText() {}
 
-    /// Each component of a record, by its name.
+    /// Returns the formatted value of each record component, by name.
     public static Map<String, String> fields(Record state) {
         var fields = new LinkedHashMap<String, String>();
         for (var component : state.getClass().getRecordComponents()) {
@@ -87,12 +84,12 @@ public final class StateText {
         }
     }
 
-    /// The method that the compiler writes for a record is final; hardly anybody writes that.
+    /// A record's implicit `toString` is final, while a custom one rarely is.
     private static boolean hasOwnText(Record value) {
         try {
             return !Modifier.isFinal(value.getClass().getMethod("toString").getModifiers());
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("every object has a text", e);
+            throw new IllegalStateException("cannot find the record's toString method", e);
         }
     }
 
@@ -102,7 +99,8 @@ public final class StateText {
         try {
             return accessor.invoke(value);
         } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("a field cannot be read: field=" + component, e);
+            throw new IllegalStateException(
+                    "cannot read the state component " + component.getName(), e);
         }
     }
 }

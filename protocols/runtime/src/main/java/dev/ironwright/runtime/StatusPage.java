@@ -23,7 +23,7 @@ public final class StatusPage implements AutoCloseable {
     private static final int BAD_METHOD = 405;
     private static final int UNAVAILABLE = 503;
 
-    /// Other names may belong to a page of somebody else that wants to read this one.
+    /// Other host names are rejected to prevent DNS rebinding.
     private static final Set<String> LOCAL_NAMES = Set.of("127.0.0.1", "localhost", "[::1]");
 
     private static final String HEAD =
@@ -53,10 +53,10 @@ public final class StatusPage implements AutoCloseable {
         this.status = status;
     }
 
-    /// Begins to answer on this port, or on one that the system chooses when it is 0.
+    /// Starts serving on the given port, or on an ephemeral port if it is 0.
     ///
-    /// @param status asked for each page; a map in it becomes a table
-    /// @throws IOException when the port cannot be used
+    /// @param status called for each request; nested maps are rendered as tables
+    /// @throws IOException if the port cannot be bound
     public static StatusPage open(int port, String title, Callable<Map<String, Object>> status)
             throws IOException {
         try {
@@ -67,11 +67,13 @@ public final class StatusPage implements AutoCloseable {
             return page;
         } catch (IOException e) {
             throw new IOException(
-                    "cannot open the status page: port=%d: %s".formatted(port, e.getMessage()), e);
+                    "cannot open the status page on port %d: %s; choose another status port"
+                            .formatted(port, e.getMessage()),
+                    e);
         }
     }
 
-    /// The port on which it answers.
+    /// Returns the bound port.
     public int port() {
         return server.getAddress().getPort();
     }
@@ -80,9 +82,13 @@ public final class StatusPage implements AutoCloseable {
         try (exchange) {
             var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
             if (!LOCAL_NAMES.contains(host.replaceFirst(":\\d+$", ""))) {
-                send(exchange, FORBIDDEN, "text/plain", "only for 127.0.0.1 and localhost\n");
+                send(
+                        exchange,
+                        FORBIDDEN,
+                        "text/plain",
+                        "host name not allowed. Use 127.0.0.1 or localhost\n");
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-                send(exchange, BAD_METHOD, "text/plain", "only GET\n");
+                send(exchange, BAD_METHOD, "text/plain", "method not allowed. Use GET or HEAD\n");
             } else {
                 page(exchange);
             }
@@ -103,7 +109,7 @@ public final class StatusPage implements AutoCloseable {
                     exchange,
                     UNAVAILABLE,
                     "text/plain",
-                    "the server does not answer: %s\n".formatted(e));
+                    "the server is busy or has stopped. Try again, or check its log\n");
             return;
         }
         if (path.equals("/")) {

@@ -4,21 +4,22 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Hears what a host does, step by step, as values: records, enums, collections, numbers and texts.
+/// Observes the steps of a running host, with states and messages as decoded Java values.
 public interface StepListener {
 
-    /// A message and the other host, which sent it or gets it.
+    /// A decoded message with its sender, if it was received, or its destination, if it was
+    /// sent.
     record Letter(HostName host, Object message) {}
 
-    /// One action that a host took.
+    /// One executed action of a running host.
     ///
-    /// @param time milliseconds since 1970
-    /// @param action its name in the model
-    /// @param parameters in the order of the model, without the bounds
-    /// @param received the packet that it took, when it takes one
-    /// @param sent in the order sent
-    /// @param before the state, as a record
-    /// @param after the state that it led to
+    /// @param time the time in Unix milliseconds
+    /// @param action the action's name in the model
+    /// @param parameters its parameters in declaration order, without the bounds
+    /// @param received the consumed packet, or null
+    /// @param sent the outgoing messages, in send order
+    /// @param before the state record before the step
+    /// @param after the state record after the step
     record TakenStep(
             long time,
             String action,
@@ -28,14 +29,12 @@ public interface StepListener {
             Object before,
             Object after) {}
 
-    /// The host goes on from this state.
-    ///
-    /// @param bounds those of the protocol, as a record
+    /// Reports the protocol's bounds record and the state in which observation starts.
     void begins(Object bounds, Object state);
 
     void took(TakenStep step);
 
-    /// No action took this packet, but some look back on it later.
+    /// Reports a packet that was only stored, for actions that read the host's inbox.
     void kept(long time, Letter packet);
 
     /// Reports the number that a client gave to the packet now offered to the host; 0 afterwards.

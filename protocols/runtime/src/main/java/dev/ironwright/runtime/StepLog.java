@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import com.google.gson.JsonObject;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -13,14 +15,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/// Writes what a host does as lines of JSON, one for each step, into a file named after the host.
+/// Logs a host's steps as JSON Lines, for conformance checking against the model.
 ///
-/// A line is in the file before anything that the step sends leaves the host, so that no other host's
-/// log is ahead of it. The file appears with its first line, so that a host that is killed as it starts
-/// leaves no empty one.
+/// A step is logged before its messages are sent, so no receiver's log is ahead of the
+/// sender's. The file is created on the first write, so a host killed during startup leaves no
+/// empty log.
 public final class StepLog implements StepListener, AutoCloseable {
 
-    /// What the files end with.
+    /// The suffix of a log file, which is named after its host.
     public static final String ENDING = ".steps.jsonl";
 
     private final String protocol;
@@ -36,7 +38,7 @@ public final class StepLog implements StepListener, AutoCloseable {
         this.file = file;
     }
 
-    /// Goes on with the log of a host, or begins one.
+    /// Opens a host's log for appending.
     public static StepLog open(Path folder, String protocol, HostName self) throws IOException {
         Files.createDirectories(folder);
         return new StepLog(protocol, self, folder.resolve(self + ENDING));
@@ -67,31 +69,42 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     @Override
     public void begins(Object bounds, Object state) {
-        var line = line().name("protocol").value(protocol);
-        write(line.name("bounds").value(bounds).name("state").value(state));
+        var line = line();
+        line.addProperty("protocol", protocol);
+        line.add("bounds", StepValues.of(bounds));
+        line.add("state", StepValues.of(state));
+        write(line);
     }
 
     @Override
     public void took(TakenStep step) {
-        var line = line().name("step").value(++steps).name("time").value(step.time());
-        line.name("action").value(step.action()).name("parameters").value(step.parameters());
+        var line = line();
+        line.addProperty("step", ++steps);
+        line.addProperty("time", step.time());
+        line.addProperty("action", step.action());
+        line.add("parameters", StepValues.of(step.parameters()));
         if (step.received() != null) {
-            line.name("received").value(step.received());
+            line.add("received", StepValues.of(step.received()));
         }
-        line.name("sent").value(step.sent()).name("changed").open();
+        line.add("sent", StepValues.of(step.sent()));
+        var changed = new JsonObject();
         for (var component : StepValues.components(step.after())) {
             var before = StepValues.get(component, step.before());
             var after = StepValues.get(component, step.after());
             if (StepValues.isValue(after) && !Objects.equals(before, after)) {
-                line.name(component.getName()).value(after);
+                changed.add(component.getName(), StepValues.of(after));
             }
         }
-        write(line.close());
+        line.add("changed", changed);
+        write(line);
     }
 
     @Override
     public void kept(long time, Letter packet) {
-        write(line().name("time").value(time).name("kept").value(packet));
+        var line = line();
+        line.addProperty("time", time);
+        line.add("kept", StepValues.of(packet));
+        write(line);
     }
 
     @Override
@@ -99,13 +112,17 @@ public final class StepLog implements StepListener, AutoCloseable {
         delivery = number;
     }
 
-    private StepValues line() {
-        var line = new StepValues().open().name("host").value(self.toString());
-        return delivery == 0 ? line : line.name("delivery").value(delivery);
+    private JsonObject line() {
+        var line = new JsonObject();
+        line.addProperty("host", self.toString());
+        if (delivery != 0) {
+            line.addProperty("delivery", delivery);
+        }
+        return line;
     }
 
-    private void write(StepValues line) {
-        var bytes = (line.close() + "\n").getBytes(StandardCharsets.UTF_8);
+    private void write(JsonObject line) {
+        var bytes = (StepValues.text(line) + "\n").getBytes(StandardCharsets.UTF_8);
         try {
             opened().write(bytes);
         } catch (IOException e) {
@@ -114,7 +131,7 @@ public final class StepLog implements StepListener, AutoCloseable {
     }
 
     private UncheckedIOException failed(IOException e) {
-        return new UncheckedIOException("the log of steps cannot be written: host=" + self, e);
+        return new UncheckedIOException("cannot write the step log of " + self, e);
     }
 
     @Override

@@ -1,14 +1,21 @@
 package dev.ironwright.runtime;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes values of a protocol as JSON.
+/// Converts states and messages to JSON for the step log.
 ///
 /// | value | JSON |
 /// |---|---|
@@ -30,8 +37,7 @@ final class StepValues {
                 }
             };
 
-    private final StringBuilder text = new StringBuilder();
-    private boolean following;
+    private StepValues() {}
 
     static RecordComponent[] components(Object record) {
         return COMPONENTS.get(record.getClass());
@@ -41,11 +47,12 @@ final class StepValues {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a component cannot be read: " + component, e);
+            throw new IllegalStateException(
+                    "cannot read the record component " + component.getName(), e);
         }
     }
 
-    /// False for what a host keeps besides the state that the model has.
+    /// Returns false for runtime data that is not part of the model's state.
     static boolean isValue(@Nullable Object value) {
         return value == null
                 || value instanceof Record
@@ -55,101 +62,63 @@ final class StepValues {
                 || value.getClass().getName().startsWith("java.");
     }
 
-    StepValues open() {
-        return begin('{');
-    }
-
-    StepValues close() {
-        return end('}');
-    }
-
-    StepValues name(String name) {
-        separate();
-        quote(name);
-        text.append(':');
-        following = false;
-        return this;
-    }
-
-    StepValues value(@Nullable Object value) {
-        switch (value) {
-            case null -> plain("null");
-            case Number number -> plain(number.toString());
-            case Boolean truth -> plain(truth.toString());
-            case Enum<?> constant -> text(constant.name());
-            case Optional<?> optional -> all(optional.stream().toList());
+    static JsonElement of(@Nullable Object value) {
+        return switch (value) {
+            case null -> JsonNull.INSTANCE;
+            case Number number -> new JsonPrimitive(number);
+            case Boolean truth -> new JsonPrimitive(truth);
+            case Enum<?> constant -> new JsonPrimitive(constant.name());
+            case Optional<?> optional -> of(optional.stream().toList());
             case Map<?, ?> map -> {
-                begin('[');
-                map.forEach((key, each) -> begin('[').value(key).value(each).end(']'));
-                end(']');
+                var pairs = new JsonArray();
+                map.forEach((key, each) -> pairs.add(of(Arrays.asList(key, each))));
+                yield pairs;
             }
-            case Collection<?> collection -> all(collection);
-            case StepListener.Letter(var host, var message) ->
-                    open().name("host").value(host).name("message").value(message).close();
-            case Record record when isHost(record) -> text(record.toString());
-            case Record record -> {
-                open().name("#").value(record.getClass().getSimpleName());
-                for (var component : components(record)) {
-                    var each = get(component, record);
-                    if (isValue(each)) {
-                        name(component.getName()).value(each);
-                    }
-                }
-                close();
+            case Collection<?> collection -> {
+                var array = new JsonArray();
+                collection.forEach(each -> array.add(of(each)));
+                yield array;
             }
-            default -> text(value.toString());
-        }
-        return this;
+            case StepListener.Letter(var host, var message) -> {
+                var letter = new JsonObject();
+                letter.add("host", of(host));
+                letter.add("message", of(message));
+                yield letter;
+            }
+            case Record record when !isHost(record) -> ofRecord(record);
+            default -> new JsonPrimitive(value.toString());
+        };
     }
 
-    /// Generated code has a class of its own for the names of hosts.
-    static boolean isHost(Record value) {
+    private static JsonObject ofRecord(Record record) {
+        var object = new JsonObject();
+        object.addProperty("#", record.getClass().getSimpleName());
+        for (var component : components(record)) {
+            var each = get(component, record);
+            if (isValue(each)) {
+                object.add(component.getName(), of(each));
+            }
+        }
+        return object;
+    }
+
+    /// Each generated project declares its own `HostId` class.
+    private static boolean isHost(Record value) {
         return value instanceof HostName || value.getClass().getSimpleName().equals("HostId");
     }
 
-    private void all(Collection<?> values) {
-        begin('[');
-        values.forEach(this::value);
-        end(']');
-    }
-
-    private void plain(String json) {
-        separate();
-        text.append(json);
-        following = true;
-    }
-
-    private void text(String value) {
-        separate();
-        quote(value);
-        following = true;
-    }
-
-    private StepValues begin(char bracket) {
-        separate();
-        text.append(bracket);
-        following = false;
-        return this;
-    }
-
-    private StepValues end(char bracket) {
-        text.append(bracket);
-        following = true;
-        return this;
-    }
-
-    private void separate() {
-        if (following) {
-            text.append(',');
+    /// Escapes surrogates: unpaired ones represent binary data, and UTF-8 cannot encode them.
+    static String text(JsonElement json) {
+        var plain = json.toString();
+        var escaped = new StringBuilder(plain.length());
+        for (int i = 0; i < plain.length(); i++) {
+            char next = plain.charAt(i);
+            if (Character.isSurrogate(next)) {
+                escaped.append("\\u").append(Integer.toHexString(next));
+            } else {
+                escaped.append(next);
+            }
         }
-    }
-
-    private void quote(String value) {
-        text.append(Json.quote(value));
-    }
-
-    @Override
-    public String toString() {
-        return text.toString();
+        return escaped.toString();
     }
 }

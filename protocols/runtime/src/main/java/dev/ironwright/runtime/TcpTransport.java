@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
-/// Carries frames over TCP, and gives the host's loop the thread that reads and writes them.
+/// A [Transport] over TCP, whose I/O thread also runs the host loop.
 ///
-/// There is one connection between two servers, which the later one in the configuration begins. Where
-/// the configuration says so, short frames go by UDP beside it; see [Datagrams].
+/// Each pair of servers shares one connection, opened by the server listed later in the
+/// configuration. Small frames can use UDP instead; see [Datagrams].
 public final class TcpTransport implements Transport, AutoCloseable {
 
     static final int SERVER_FRAME = 1 << 28;
@@ -50,12 +50,13 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private boolean timerSet;
     private long lost;
 
-    /// What runs on the thread of the transport.
+    /// The callbacks through which the transport's thread drives a host.
     ///
-    /// @param listener told what comes
-    /// @param turn called after what came together, and when nothing came for a while. Takes the
-    ///     milliseconds since 1970, and gives 0 when there is more to do
-    /// @param onFailure told what either of them threw; neither is called again
+    /// @param listener receives connection events and frames
+    /// @param turn called after each batch of input and periodically; takes the time in Unix
+    ///   milliseconds and returns the delay until the next call
+    /// @param onFailure receives any exception from the other two, which are then never called
+    ///   again
     public record Runner(
             Listener listener, LongUnaryOperator turn, Consumer<Throwable> onFailure) {}
 
@@ -82,22 +83,20 @@ public final class TcpTransport implements Transport, AutoCloseable {
         }
     }
 
-    /// Takes the address of this server. Nobody is served before [#start].
+    /// Binds the server's address. Connections are rejected until [#start] is called.
     ///
-    /// @throws IOException when the address or a certificate cannot be used
+    /// @throws IOException if the address or the certificates cannot be used
     public static TcpTransport listen(HostName self, ClusterConfiguration configuration)
             throws IOException {
         return new TcpTransport(self, configuration);
     }
 
-    /// Where it listens, with the port that the system chose when the configuration has 0.
+    /// Returns the bound address, with the actual port if the configured one is 0.
     public InetSocketAddress address() {
         return address;
     }
 
-    /// Connects to the other servers, and runs the host from now on.
-    ///
-    /// @param configuration says where the others listen
+    /// Connects to the peers at their configured addresses and starts running the host.
     public void start(ClusterConfiguration configuration, Runner host) {
         var earlier = servers.subList(0, servers.indexOf(self));
         endpoint.loop()
@@ -139,7 +138,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return connection;
     }
 
-    /// Gives the host its turn once all was read that came together.
+    /// Schedules a turn after the current batch of input.
     private void soon() {
         if (!turnComes) {
             turnComes = true;
@@ -205,7 +204,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
         if (!connection.send(to.index(), frame)) {
             lost++;
             if (to.role().equals(Neighbours.CLIENT)) {
-                connection.close(Closing.TOO_SLOW, "a client does not read its answers");
+                connection.close(
+                        Closing.TOO_SLOW, "the client is reading its responses too slowly");
             }
         }
     }
@@ -238,7 +238,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return datagrams.isPresent();
     }
 
-    /// What the transport does with its connections.
+    /// Authenticates one of the server's connections and dispatches its frames.
     private final class Owner implements Connection.Owner {
 
         /// The server at the other side, when this one began.
@@ -300,7 +300,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
             }
             if (!Neighbours.owns(peer, client)) {
                 throw new RefusedException(
-                        Closing.WRONG_NAME, "a client spoke under a name that is not its own");
+                        Closing.WRONG_NAME,
+                        "a client used a session name that it had not reserved");
             }
             return new HostName(Neighbours.CLIENT, client);
         }
@@ -324,14 +325,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
         soon();
     }
 
-    /// Does something on the thread of the host.
+    /// Runs a task on the host's thread.
     public <T> Future<T> submit(Callable<T> task) {
         return endpoint.loop().submit(task);
     }
 
-    /// What there is to say of the connections, for people and programs.
-    ///
-    /// On the thread of the host only.
+    /// Returns connection states and statistics. Call it only on the host's thread.
     public Map<String, Object> status() {
         var status = new LinkedHashMap<String, Object>();
         for (var server : servers) {
@@ -348,7 +347,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return status;
     }
 
-    /// Gives the host no more turns; waits for the one that it may have now.
+    /// Stops running the host, after waiting for the current turn.
     public void stop() {
         var _ = endpoint.loop().submit(() -> runner = null).awaitUninterruptibly();
     }

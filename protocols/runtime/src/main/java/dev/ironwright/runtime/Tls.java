@@ -25,10 +25,8 @@ import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/// TLS 1.3 with certificates of both sides.
-///
-/// The authorities say who belongs to the cluster. A server is who its certificate names, as common
-/// name or DNS name, wherever it runs.
+/// Configures mutual TLS 1.3. Any certificate from a trusted CA may connect. A server's
+/// certificate must also have its name, such as `replica0`, as the common name or a DNS name.
 final class Tls {
 
     private static final String VERSION = "TLSv1.3";
@@ -76,7 +74,7 @@ final class Tls {
             return new Tls(accepting, dialing);
         } catch (SSLException | IllegalArgumentException e) {
             throw new IOException(
-                    "the certificates cannot be used: certificate=%s key=%s authorities=%s: %s"
+                    "cannot load the TLS certificate %s, key %s and authorities %s: %s"
                             .formatted(certificate, key, authorities, e.getMessage()),
                     e);
         }
@@ -84,7 +82,9 @@ final class Tls {
 
     private static File readable(Path file, String setting) throws IOException {
         if (!Files.isReadable(file)) {
-            throw new IOException("a file cannot be read: %s=%s".formatted(setting, file));
+            throw new IOException(
+                    "cannot read the %s file %s; check the path and its permissions"
+                            .formatted(setting, file));
         }
         return file.toFile();
     }
@@ -109,11 +109,13 @@ final class Tls {
             if (!names.contains(host.toString())) {
                 throw new RefusedException(
                         Closing.WRONG_NAME,
-                        "the certificate names another: host=%s certificate=%s"
+                        ("the certificate of %s was issued for %s; use one with the"
+                                        + " server's name")
                                 .formatted(host, names));
             }
         } catch (SSLPeerUnverifiedException e) {
-            throw new RefusedException(Closing.CERTIFICATE, "there is no certificate", e);
+            throw new RefusedException(
+                    Closing.CERTIFICATE, "the peer presented no TLS certificate", e);
         }
     }
 
@@ -134,7 +136,8 @@ final class Tls {
             }
             return names;
         } catch (InvalidNameException | CertificateParsingException e) {
-            throw new RefusedException(Closing.CERTIFICATE, "a certificate with bad names", e);
+            throw new RefusedException(
+                    Closing.CERTIFICATE, "cannot parse the names in the peer's TLS certificate", e);
         }
     }
 }

@@ -1,28 +1,26 @@
 package dev.ironwright.runtime;
 
-/// Carries frames to other hosts. What it cannot carry it loses.
+/// Best-effort, non-blocking delivery of frames between hosts.
 ///
-/// A frame from or to a client is one message of the protocol, as it is. Those between servers are
-/// made and read by [HostLoop].
-///
-/// Called by the thread of the host's loop only unless it says otherwise, and never blocks.
+/// Frames between servers are encoded by [HostLoop]; a client's frame holds one message. Except
+/// for [#wake], methods are called only on the host loop's thread.
 public interface Transport {
 
-    /// Sends a frame, or loses it when there is no connection.
+    /// Queues a frame, or drops it if there is no connection.
     void send(HostName to, byte[] frame);
 
-    /// Lets go what was sent since the last call.
+    /// Transmits the queued frames.
     void flush();
 
-    /// True when frames may be lost, and overtake each other, though their connection lasts.
+    /// Returns true if frames can be lost or reordered while a connection is open.
     default boolean losesFrames() {
         return false;
     }
 
-    /// Gives the host a turn soon, since something is on disk now. For all threads.
+    /// Schedules a turn of the host loop after a journal write completes. Thread-safe.
     void wake();
 
-    /// False when a client has said that it waits for nothing from here.
+    /// Returns false if replies to this client can be dropped because it does not need them.
     default boolean isAwaitedBy(HostName client) {
         return true;
     }
@@ -32,14 +30,14 @@ public interface Transport {
         return true;
     }
 
-    /// Hears from a transport, on the thread of the host's loop.
+    /// Receives a transport's connection events and frames, on the host loop's thread.
     interface Listener {
 
-        /// There is a new connection to this server, whoever began it. Frames of the one before may
-        /// be lost, and none of them is received from now on. Clients need not be told of.
+        /// Called for each new connection to a server. No frames from the previous connection
+        /// are delivered afterwards. Client connections need not be reported.
         void connected(HostName peer);
 
-        /// A frame came from this host. The name is true: the transport has checked it.
+        /// Handles a frame whose source the transport has verified.
         void received(HostName source, byte[] frame);
     }
 }

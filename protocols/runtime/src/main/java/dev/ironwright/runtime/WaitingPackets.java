@@ -6,10 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Packets that no action wanted yet, the oldest first.
+/// Deferred packets, which no action has accepted yet, in arrival order.
 ///
-/// A few are offered again whenever something has changed. Many are offered again after ever longer
-/// pauses, since most of them are stale and would only cost time.
+/// A short queue is retried after every state change. A long queue is retried with exponential
+/// backoff, because most of its packets are stale.
 final class WaitingPackets {
 
     private static final int FEW = 8;
@@ -31,7 +31,7 @@ final class WaitingPackets {
     private long bytes;
     private long added;
 
-    /// A packet that waits.
+    /// A deferred packet and its retry schedule.
     static final class Waiting implements Comparable<Waiting> {
         final HostName source;
         final byte[] message;
@@ -65,15 +65,15 @@ final class WaitingPackets {
         bytes += message.length + OVERHEAD;
     }
 
-    Waiting remove(int place) {
-        var removed = packets.remove(place);
+    Waiting remove(int index) {
+        var removed = packets.remove(index);
         byTime.remove(removed);
         bytes -= removed.message.length + OVERHEAD;
         return removed;
     }
 
-    Waiting get(int place) {
-        return packets.get(place);
+    Waiting get(int index) {
+        return packets.get(index);
     }
 
     int size() {
@@ -123,8 +123,7 @@ final class WaitingPackets {
         return packets.size() <= FEW;
     }
 
-    /// Where a packet is that waits.
-    int place(Waiting packet) {
+    int index(Waiting packet) {
         return Collections.binarySearch(packets, packet, BY_AGE);
     }
 

@@ -3,18 +3,18 @@ package dev.ironwright.runtime;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 
-/// What the clients of a [Benchmark] ask for.
+/// Generates the requests that a [Benchmark] sends.
 public interface Workload {
 
-    /// The next request, as bytes that the application understands.
+    /// Returns the next encoded request.
     byte[] next(RandomGenerator random);
 
-    /// The same request again and again, such as one that adds one to a counter.
+    /// Returns a workload that repeats one request.
     static Workload fixed(byte[] request) {
         return _ -> request;
     }
 
-    /// How a key-value store wants to be asked.
+    /// Encodes get and put requests for a particular key-value store.
     interface Store {
 
         byte[] get(byte[] key);
@@ -22,15 +22,16 @@ public interface Workload {
         byte[] put(byte[] key, byte[] value);
     }
 
-    /// Gets and puts of random keys.
+    /// Returns a workload of gets and puts on uniformly random keys.
     ///
-    /// @param keys how many keys there are
-    /// @param valueBytes the length of each value
-    /// @param gets the share of gets, from 0 to 1
+    /// @param keys the number of distinct keys
+    /// @param valueBytes the size of each value
+    /// @param gets the fraction of requests that are gets, from 0 to 1
     static Workload keyValue(Store store, int keys, int valueBytes, double gets) {
         if (keys < 1 || valueBytes < 0 || !(gets >= 0 && gets <= 1)) {
             throw new IllegalArgumentException(
-                    "a workload out of range: keys=%d valueBytes=%d gets=%s"
+                    ("invalid workload: keys (%d) must be positive, valueBytes (%d)"
+                                    + " non-negative, and gets (%s) from 0 to 1")
                             .formatted(keys, valueBytes, gets));
         }
         return random -> {

@@ -1,6 +1,7 @@
-/// Runs the hosts of a checked protocol: the loop, the network, the disk, clients.
+/// Runs generated protocol code as servers, with networking, durable storage and clients.
 ///
-/// Knows nothing of models. What a protocol does comes from generated code, behind [HostCode].
+/// Start a server with [Server] or [RunningServer], and send requests with [Client]. The
+/// runtime does not depend on the model checker; it accesses a protocol through [HostCode].
 @NullMarked
 package dev.ironwright.runtime;
 

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// A small protocol for tests that tolerates loss: hosts count, and tell each other how far they are.
-///
-/// It fails when a number comes twice or after a later one.
+/// A loss-tolerant test protocol in which hosts broadcast increasing counters. It fails on a
+/// duplicated or reordered message.
 final class Beacons implements HostCode {
 
     static final int LAST = 200;

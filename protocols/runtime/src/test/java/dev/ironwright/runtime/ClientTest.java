@@ -88,7 +88,7 @@ final class ClientTest {
                     assertThrows(
                             TimeoutException.class,
                             () -> client.ask(new byte[1], Duration.ofMillis(1)));
-            assertTrue(late.getMessage().contains("replica0="), late.getMessage());
+            assertTrue(late.getMessage().contains("cannot reach replica0: "), late.getMessage());
         }
     }
 

@@ -91,20 +91,20 @@ final class ClusterConfigurationTest {
             delimiter = '|',
             textBlock =
                     """
-                    hots.replica0 = 127.0.0.1:1    | ':1: there is no key hots.replica0, did you mean host.replica0?'
-                    host.replika0 = 127.0.0.1:1    | ':1: there is no server role replika, did you mean replica?'
-                    host.replica = 127.0.0.1:1     | ':1: expected a role and a number, as in host.replica0: host.replica'
-                    host.replica0 = 127.0.0.1      | ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400: 127.0.0.1'
-                    host.replica0 = 127.0.0.1:0    | ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400: 127.0.0.1:0'
-                    host.replica0 = 127.0.0.1:70000| ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400: 127.0.0.1:70000'
-                    host.replica1 = 127.0.0.1:1    | ': a server is missing: host.replica0 = ADDRESS:PORT'
-                    set.other = 1                  | ':1: there is no parameter other, did you mean others?'
-                    status = here                  | ':1: expected a port: status = here'
-                    open = yes                     | ':1: expected true or false: open = yes'
-                    transport = quic               | ':1: expected udp or tcp: transport = quic'
+                    hots.replica0 = 127.0.0.1:1    | ':1: unknown key hots.replica0, did you mean host.replica0?'
+                    host.replika0 = 127.0.0.1:1    | ':1: unknown server role replika, did you mean replica?'
+                    host.replica = 127.0.0.1:1     | ':1: expected a role and a number, as in host.replica0, but found host.replica'
+                    host.replica0 = 127.0.0.1      | ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400, but found 127.0.0.1'
+                    host.replica0 = 127.0.0.1:0    | ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400, but found 127.0.0.1:0'
+                    host.replica0 = 127.0.0.1:70000| ':1: expected ADDRESS:PORT, as in 127.0.0.1:7400, but found 127.0.0.1:70000'
+                    host.replica1 = 127.0.0.1:1    | ': a server is missing; add host.replica0 = ADDRESS:PORT'
+                    set.other = 1                  | ':1: unknown parameter other, did you mean others?'
+                    status = here                  | ':1: expected a port number, but found status = here'
+                    open = yes                     | ':1: expected true or false, but found open = yes'
+                    transport = quic               | ':1: expected udp or tcp, but found transport = quic'
                     tls.key = key.pem              | ': TLS needs all of tls.certificate, tls.key and tls.authorities'
                     replica0                       | ':1: expected KEY = VALUE, found: replica0'
-                    data =                         | ':1: there is no value: data'
+                    data =                         | ':1: missing value; add one or remove the key data'
                     """)
     void saysWhatIsWrong(String line, String expected) {
         var wrong = assertThrows(BadConfigurationException.class, () -> read(line));
@@ -118,7 +118,8 @@ final class ClusterConfigurationTest {
                         BadConfigurationException.class,
                         () -> read("\nset.others = 1\nset.others = 2"));
         assertEquals(
-                folder.resolve("cluster.conf") + ":3: set.others was set on line 2 already",
+                folder.resolve("cluster.conf")
+                        + ":3: set.others is already set on line 2; remove one of the lines",
                 twice.getMessage());
     }
 
@@ -128,8 +129,8 @@ final class ClusterConfigurationTest {
         var wrong = assertThrows(BadConfigurationException.class, () -> read(exposed));
         assertEquals(
                 folder.resolve("cluster.conf")
-                        + ":1: other machines can connect to replica0: configure TLS,"
-                        + " or let everybody connect with open = true",
+                        + ":1: other machines can connect to replica0 without authentication;"
+                        + " configure TLS, or allow this with open = true",
                 wrong.getMessage());
         assertEquals(List.of(FIRST), read(exposed + "open = true").servers());
     }
@@ -141,14 +142,16 @@ final class ClusterConfigurationTest {
         var exposed = assertThrows(BadConfigurationException.class, () -> read(udp));
         assertEquals(
                 file
-                        + ":2: other machines can connect to replica0: use TCP with TLS,"
-                        + " or let everybody connect with open = true",
+                        + ":2: other machines can connect to replica0 without authentication; use"
+                        + " TCP with TLS, or allow this with open = true",
                 exposed.getMessage());
         assertTrue(read(udp + "open = true").udp());
         var files = "tls.key = k\ntls.certificate = c\ntls.authorities = a\n";
         var both = assertThrows(BadConfigurationException.class, () -> read(udp + files));
         assertEquals(
-                file + ":1: UDP has no TLS: leave out transport = udp, or all of tls.*",
+                file
+                        + ":1: TLS is not supported over UDP; remove transport = udp or the tls.*"
+                        + " settings",
                 both.getMessage());
     }
 
@@ -159,6 +162,8 @@ final class ClusterConfigurationTest {
                 assertThrows(
                         BadConfigurationException.class,
                         () -> ClusterConfiguration.read(file, new EchoCode()));
-        assertEquals("not a text file in UTF-8: " + file, wrong.getMessage());
+        assertEquals(
+                "the configuration is not valid UTF-8; convert the file " + file,
+                wrong.getMessage());
     }
 }

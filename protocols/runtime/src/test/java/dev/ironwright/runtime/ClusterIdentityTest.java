@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Tells a server's own cluster from others, by name and by members.
+/// Tests that a server distinguishes its own cluster from others by name and membership.
 class ClusterIdentityTest {
 
     @TempDir private Path folder;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Map;
 
-/// A server is told whether a client waits for what it sends.
+/// Tests that a client turns a server's redundant replies off and on.
 final class ConnectionTest {
 
     private static final int MANY = 1000;

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Servers that send each other short packets by UDP.
+/// Tests the UDP transport between servers.
 final class DatagramsTest {
 
     private static final EchoCode ECHO = new EchoCode(2);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A protocol whose servers answer with the request, once enough others have seen it.
+/// A test protocol whose servers echo a request after enough peers have received it.
 public final class EchoCode implements HostCode {
 
     private static final byte FORWARD = 1;

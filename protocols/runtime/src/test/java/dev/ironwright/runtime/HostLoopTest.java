@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Three hosts that hand each other frames at once.
+/// Tests three host loops connected by an in-memory transport without delay.
 class HostLoopTest {
 
     private static final long ANOTHER = 77;
@@ -116,9 +116,9 @@ class HostLoopTest {
         start(names.get(2), 9, Set.of());
         connect();
         var stop = assertThrows(HostStoppedException.class, () -> turns(10));
-        assertTrue(stop.getMessage().startsWith("this host has forgotten"), stop.getMessage());
+        assertTrue(stop.getMessage().startsWith("this server has lost data"), stop.getMessage());
         assertTrue(
-                reports.getFirst().startsWith("replica2 has forgotten what it promised"),
+                reports.getFirst().startsWith("replica2 has lost data and is rejected"),
                 reports.getFirst());
         assertEquals(
                 stop,

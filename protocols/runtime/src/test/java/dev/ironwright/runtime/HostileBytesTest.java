@@ -14,7 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
-/// What is no frame of ours closes its connection, and nobody else notices.
+/// Tests that malformed input closes its own connection without affecting others.
 final class HostileBytesTest {
 
     private static final EchoCode ECHO = new EchoCode();

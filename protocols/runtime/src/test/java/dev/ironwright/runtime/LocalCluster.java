@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/// Servers in this process, on ports that the system chooses.
+/// Runs a test cluster in this process, on ephemeral ports.
 final class LocalCluster implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -10,7 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// Whom a client asks, where all servers answer and where only one does.
+/// Tests which server a client session selects, both when all servers reply and when only one
+/// does.
 class NumberedSessionTest {
 
     private static final HostName A = new HostName("replica", 0);

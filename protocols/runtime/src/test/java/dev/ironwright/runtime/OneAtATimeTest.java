@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// A host that takes a packet only when it is done with the one before, as IronKV's do.
+/// Tests delivery to a host that accepts a packet only after processing the previous one.
 class OneAtATimeTest {
 
     private static final HostName SERVER = new HostName("replica", 0);

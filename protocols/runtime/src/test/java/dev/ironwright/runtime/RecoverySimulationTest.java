@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/// Damaged files, edited code and foreign directories in the simulator.
+/// Simulates recovery with damaged files, edited code and another cluster's data directory.
 class RecoverySimulationTest {
 
     private static Simulation simulation(long seed) {

@@ -11,10 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// A small protocol for tests: the first replica leads for ever, and the others copy its log.
-///
-/// It relies on messages that arrive once and in order, and fails when they do not. Followers also tell
-/// each other what they have, mostly too early, so packets are skipped and wait.
+/// A test protocol that replicates a log from a fixed leader, and fails unless delivery is
+/// exactly-once and ordered. Followers also send each other early progress reports, to exercise
+/// deferred packets.
 final class ReplicatedLog implements HostCode {
 
     private static final int APPEND = 1;

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Servers as processes: started, asked, killed, started again, ended.
+/// Tests starting, querying, killing and restarting server processes.
 class ServerProcessesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

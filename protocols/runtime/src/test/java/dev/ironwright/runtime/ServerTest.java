@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The process of a server: what it prints, and with which code it ends.
+/// Tests the output and exit status of a server process.
 final class ServerTest {
 
     @TempDir Path folder;
@@ -76,7 +76,7 @@ final class ServerTest {
     @Test
     void saysWhichHostsThereAre() throws Exception {
         endsWith(
-                "there is no host replica3, only [replica0]",
+                "unknown host replica3; use one of [replica0]",
                 start("--host", "replica3", "--config", configuration(1)));
     }
 }

@@ -24,7 +24,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Protocols that notice every message that is lost, repeated or out of order, in trouble of all kinds.
+/// Tests the runtime under fault injection, with protocols that detect lost, duplicated and
+/// reordered messages.
 class SimulationTest {
 
     private static final List<HostName> SERVERS =
@@ -115,7 +116,8 @@ class SimulationTest {
                                 replicateLog(seed, flaw);
                             }
                         });
-        assertTrue(failure.getMessage().startsWith("seed="), failure.getMessage());
+        assertTrue(
+                failure.getMessage().startsWith("the simulation with seed "), failure.getMessage());
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// A client that asks and does not read its answers loses its connection, and nobody else does.
+/// Tests that a client that never reads responses is disconnected without affecting others.
 final class SlowClientTest {
 
     private static final EchoCode ECHO = new EchoCode(0);

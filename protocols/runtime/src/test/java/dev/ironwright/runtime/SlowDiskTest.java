@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// A host on a disk that takes its time.
+/// Tests the host loop while journal writes are delayed.
 class SlowDiskTest {
 
     private static final HostName SERVER = new HostName("replica", 0);

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 
-/// What a host finds of its log when it was killed at any moment.
+/// Tests that a step log stays usable when its server is killed.
 class StepLogTest {
 
     private static final HostName HOST = new HostName("replica", 0);
@@ -34,6 +36,15 @@ class StepLogTest {
             log.begins(0, 1);
             assertEquals(BEGINS.formatted(1), Files.readString(file()));
         }
+    }
+
+    @Test
+    void escapesLineBreaksAndUnpairedSurrogates() throws IOException {
+        try (var log = open()) {
+            log.begins(0, Map.of("a\n\"", Optional.of("é" + (char) 0xDCFF)));
+        }
+        assertEquals(
+                BEGINS.replace("%d", "[[\"a\\n\\\"\",[\"é\\udcff\"]]]"), Files.readString(file()));
     }
 
     @Test

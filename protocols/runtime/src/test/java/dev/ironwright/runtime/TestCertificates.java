@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// An authority and certificates that it signs, made with the JDK's keytool.
+/// Creates a test CA and signed certificates with the JDK's keytool.
 final class TestCertificates {
 
     private static final String AUTHORITY = "authority";

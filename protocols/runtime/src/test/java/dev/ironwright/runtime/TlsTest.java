@@ -132,7 +132,9 @@ final class TlsTest {
                                 new LocalCluster(
                                         ECHO, 2, Optional.empty(), _ -> Optional.of(missing)));
         assertEquals(
-                "a file cannot be read: tls.certificate=" + folder.resolve("none.pem"),
+                "cannot read the tls.certificate file "
+                        + folder.resolve("none.pem")
+                        + "; check the path and its permissions",
                 wrong.getMessage());
     }
 

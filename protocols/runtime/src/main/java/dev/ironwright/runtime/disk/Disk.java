@@ -5,18 +5,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The files of one folder, as far as a journal needs them. A simulation can stand in for it.
-///
-/// For several threads, each with files of its own.
+/// The file operations that a journal needs within one directory, abstracted for fault
+/// simulation. Threads may operate on different files concurrently.
 public interface Disk extends Closeable {
 
     /// The names of all files, sorted.
     List<String> names() throws IOException;
 
-    /// A whole file.
+    /// Reads an entire file.
     byte[] read(String name) throws IOException;
 
-    /// A new, empty file; one of the same name is gone.
+    /// Creates an empty file, replacing any file with the same name.
     Output create(String name) throws IOException;
 
     /// Creates a file or replaces its contents by as many bytes, without syncing.
@@ -26,32 +25,32 @@ public interface Disk extends Closeable {
         }
     }
 
-    /// Cuts the end of a file off. When this returns, that is on disk.
+    /// Truncates a file and syncs it.
     void cut(String name, long length) throws IOException;
 
-    /// Gives a file another name; one that had it is gone. It is on disk after [#forceNames].
+    /// Renames a file, replacing the target. The change is durable after [#forceNames].
     void rename(String from, String to) throws IOException;
 
-    /// Deletes a file. It is gone for good after [#forceNames].
+    /// Deletes a file. The change is durable after [#forceNames].
     void delete(String name) throws IOException;
 
-    /// Verifies that files created, renamed and deleted stay so.
+    /// Syncs the directory, making creations, renames and deletions durable.
     void forceNames() throws IOException;
 
-    /// Where the files are, for people.
+    /// Returns the directory's location, for error messages.
     String place();
 
-    /// A file that is being written.
+    /// A file that is open for appending.
     interface Output extends Closeable {
 
-        /// Adds all of these bytes at the end.
+        /// Appends all remaining bytes.
         void write(ByteBuffer bytes) throws IOException;
 
-        /// Makes room for these bytes behind the end: a disk syncs sooner what does not make a file longer.
-        /// After a crash there may be zeros behind the end. None are left once the file is closed.
+        /// Preallocates space, because fsync is faster when the file size is unchanged. Closing
+        /// the file removes the unused space; a crash may leave it as trailing zeros.
         void reserve(int bytes) throws IOException;
 
-        /// When this returns, what was written is on disk.
+        /// Blocks until all written bytes are durable (fsync).
         void force() throws IOException;
     }
 }

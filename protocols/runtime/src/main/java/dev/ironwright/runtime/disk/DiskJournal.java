@@ -16,17 +16,19 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A journal in a folder: `identity`, `journal-N` with the frames from N on, and `snapshot-N` with the
-/// state before frame N. [FrameFile] has the format.
+/// A write-ahead log with snapshots, stored in a server's data directory.
+///
+/// `identity` names the owner, `journal-N` holds the frames from N onward, and `snapshot-N`
+/// holds the state before frame N. [FrameFile] defines the format.
 public final class DiskJournal implements Journal {
 
-    /// Journals grow to twice the bytes of the last snapshot, but at least and at most to these, before
-    /// another snapshot takes their place. A host that starts reads both.
+    /// The minimum journal size that triggers a snapshot. The threshold grows to twice the last
+    /// snapshot's size, up to 64 MiB to bound recovery time.
     public static final long SNAPSHOT_BYTES = 16L << 20;
 
     private static final long MOST_BYTES = 64L << 20;
 
-    /// So much is reserved at once.
+    /// The preallocation increment, in bytes.
     private static final int ROOM = 1 << 20;
 
     /// Larger buffers are not kept.
@@ -45,10 +47,10 @@ public final class DiskJournal implements Journal {
     private long next = 1;
     private long bytes;
 
-    /// What is left of what the file has reserved.
+    /// The unused preallocated bytes.
     private int room;
 
-    /// Of the last snapshot; written by the thread that writes one.
+    /// The size of the last snapshot. Written by the snapshot thread.
     private long stateBytes;
 
     private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
@@ -67,10 +69,11 @@ public final class DiskJournal implements Journal {
         this.background = background;
     }
 
-    /// Opens a folder of the file system, or begins one.
+    /// Opens a data directory, initializing it if necessary.
     ///
-    /// @param properties whose folder it is; one with others is refused
-    /// @throws IOException when the folder belongs to another host, is in use, or cannot be used
+    /// @param properties the expected identity of the directory
+    /// @throws IOException if the directory belongs to another host, is locked or is
+    ///   inaccessible
     public static DiskJournal open(Path folder, Map<String, String> properties) throws IOException {
         var disk = FolderDisk.open(folder);
         try {
@@ -87,13 +90,13 @@ public final class DiskJournal implements Journal {
         }
     }
 
-    /// Opens a folder, or begins one that is empty.
+    /// Opens a journal on the given disk, initializing it if necessary.
     ///
-    /// @param properties whose folder it is; one with others is refused
-    /// @param random for the incarnation of a folder that begins
-    /// @param snapshotBytes how much is written between snapshots that are small
-    /// @param background writes changes and a snapshot, which may go on at the same time
-    /// @throws IOException when the folder belongs to another host, or cannot be used
+    /// @param properties the expected identity of the directory
+    /// @param random generates the incarnation of a new directory
+    /// @param snapshotBytes the minimum journal size that triggers a snapshot
+    /// @param background runs journal and snapshot writes, possibly concurrently
+    /// @throws IOException if the directory belongs to another host or is inaccessible
     public static DiskJournal open(
             Disk disk,
             Map<String, String> properties,
@@ -151,7 +154,7 @@ public final class DiskJournal implements Journal {
             boolean unfinished = name.equals(first) && disk.read(name).length <= FrameFile.HEADER;
             if (!unfinished && Recovery.isOurs(name)) {
                 throw new IOException(
-                        "the folder of a host has lost its file: file=%s/%s"
+                        "the data file %s/%s is missing. Restore it, or replace the server."
                                 .formatted(disk.place(), Identity.FILE));
             }
         }
@@ -200,7 +203,8 @@ public final class DiskJournal implements Journal {
     @Override
     public CompletableFuture<?> write(ByteBuffer changes) {
         if (!written.isDone()) {
-            throw new IllegalStateException("the journal is being written");
+            throw new IllegalStateException(
+                    "a journal write is in progress; wait for it before starting another");
         }
         int length = FrameFile.frameBytes(changes.remaining());
         long number = next;
@@ -227,7 +231,7 @@ public final class DiskJournal implements Journal {
         CommitMark.write(disk, incarnation(), number);
     }
 
-    /// Something that writes.
+    /// A disk write that runs in the background.
     private interface Writing {
         void run() throws IOException;
     }
@@ -246,7 +250,8 @@ public final class DiskJournal implements Journal {
 
     private Disk.Output opened() {
         if (file == null) {
-            throw new IllegalStateException("the journal is written before it was replayed");
+            throw new IllegalStateException(
+                    "the journal has not been recovered; call replay before writing");
         }
         return file;
     }
@@ -304,17 +309,16 @@ public final class DiskJournal implements Journal {
         }
     }
 
-    /// Waits for the snapshot that is being written, and tells when it failed.
+    /// Waits for the snapshot in progress and propagates its failure.
     private void finishSnapshot() throws IOException {
         try {
             snapshot.join();
         } catch (CompletionException e) {
-            throw new IOException(
-                    "no snapshot can be written: folder=" + disk.place(), e.getCause());
+            throw new IOException("cannot write a snapshot in " + disk.place(), e.getCause());
         }
     }
 
-    /// Waits for what is being written.
+    /// Waits for pending writes and closes the files.
     @Override
     public void close() throws IOException {
         try (disk;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A folder of the file system, which one process uses at a time.
+/// A [Disk] backed by a file system directory, which is locked against other processes.
 public final class FolderDisk implements Disk {
 
     private static final String LOCK = "lock";
@@ -26,9 +26,9 @@ public final class FolderDisk implements Disk {
         this.lock = lock;
     }
 
-    /// Creates the folder when there is none, and locks it.
+    /// Creates the directory if necessary, and locks it.
     ///
-    /// @throws IOException when another process uses the folder
+    /// @throws IOException if it is already locked or inaccessible
     public static FolderDisk open(Path folder) throws IOException {
         createDurably(folder.toAbsolutePath());
         var lock =
@@ -39,13 +39,15 @@ public final class FolderDisk implements Disk {
                 return new FolderDisk(folder, lock);
             }
         } catch (OverlappingFileLockException _) {
-            // This process has it: told below.
+            // This process holds the lock. Reported below.
         } catch (IOException e) {
             lock.close();
             throw e;
         }
         lock.close();
-        throw new IOException("the folder is in use by another process: folder=" + folder);
+        throw new IOException(
+                "the data directory is in use by another process; stop the server that has locked "
+                        + folder);
     }
 
     @Override

@@ -34,23 +34,22 @@ final class FrameFile {
                 .flip();
     }
 
-    /// What is wrong with the header, or nothing.
+    /// Returns a description of the header's defect, or "" if it is valid.
     static String faultOfHeader(ByteBuffer file, long incarnation) {
         if (file.limit() < HEADER || file.getLong(0) != MAGIC) {
-            return "it does not begin as such a file does";
+            return "its header is invalid";
         }
         if (file.getInt(8) != VERSION) {
-            return "another version of Ironwright wrote it, format=%d wanted=%d"
+            return "another version of Ironwright wrote it in format %d instead of %d"
                     .formatted(file.getInt(8), VERSION);
         }
-        return file.getLong(12) == incarnation ? "" : "it comes from another folder";
+        return file.getLong(12) == incarnation ? "" : "it belongs to another data directory";
     }
 
     static int frameBytes(int payload) {
         return Math.addExact(FRAME_HEADER, payload);
     }
 
-    /// Writes a whole frame.
     static void put(ByteBuffer to, long number, ByteBuffer payload) {
         to.putInt(FRAME_MAGIC)
                 .putInt(payload.remaining())
@@ -59,7 +58,7 @@ final class FrameFile {
                 .put(payload.duplicate());
     }
 
-    /// The payload of the frame that begins here, or null when there is no such frame, whole and sound.
+    /// Returns the payload of the frame at an offset, or null if it is incomplete or invalid.
     static @Nullable ByteBuffer payload(ByteBuffer file, int at, long number) {
         if (file.limit() - at < FRAME_HEADER
                 || file.getInt(at) != FRAME_MAGIC

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
-/// Whose folder it is: the file `identity`, text for people, whose last line is a checksum.
+/// The checksummed text file `identity`, which records the server that owns a data directory.
 ///
 /// ```
 /// ironwright 1
@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
 /// crc32c 8d1f03aa
 /// ```
 ///
-/// It is written last when a folder is begun, so where it is, the rest is too.
+/// It is written last, so its presence shows that the directory is fully initialized.
 record Identity(long incarnation, Map<String, String> properties) {
 
     static final String FILE = "identity";
@@ -50,9 +50,9 @@ record Identity(long incarnation, Map<String, String> properties) {
         disk.forceNames();
     }
 
-    /// The identity of a folder, which has to be that of this host.
+    /// Reads the identity and verifies that the directory belongs to this host.
     ///
-    /// @throws IOException when the folder belongs to another
+    /// @throws IOException if the file is damaged or names another owner
     static Identity read(Disk disk, Map<String, String> wanted) throws IOException {
         var file = new String(disk.read(FILE), StandardCharsets.UTF_8);
         int end = file.lastIndexOf(SUM);
@@ -62,7 +62,8 @@ record Identity(long incarnation, Map<String, String> properties) {
                         .strip()
                         .equals(sum(file.substring(0, end)))) {
             throw new IOException(
-                    "the folder of a host cannot be used, since this file is damaged or of another version: file=%s/%s"
+                    ("%s/%s is damaged or from another version of Ironwright. Restore"
+                                    + " the file, or use the version that wrote it.")
                             .formatted(disk.place(), FILE));
         }
         var lines = file.substring(FIRST.length(), end).lines().toList();
@@ -85,7 +86,8 @@ record Identity(long incarnation, Map<String, String> properties) {
             if (!VERSIONED.matcher(name).matches()
                     && !Objects.equals(found.get(name), wanted.get(name))) {
                 throw new IOException(
-                        "the folder belongs to another host or protocol: folder=%s %s=%s wanted=%s"
+                        ("the data directory %s belongs to another host or protocol: its %s setting"
+                             + " is %s, not %s. Start the server with its own directory.")
                                 .formatted(disk.place(), name, found.get(name), wanted.get(name)));
             }
         }

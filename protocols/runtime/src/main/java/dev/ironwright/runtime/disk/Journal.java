@@ -8,35 +8,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// What a host has taken in, in order: enough to do the same again.
+/// A write-ahead log of a host's inputs, from which replay restores its state. Not thread-safe.
 ///
-/// For one thread at a time. After an exception nothing more may be written, since nobody knows what is on disk.
+/// After an exception the contents on disk are unknown, and nothing more may be written.
 public interface Journal extends Closeable {
 
-    /// A random number that stays the same for as long as nothing is forgotten. Never 0.
+    /// Returns the journal's random, nonzero ID. Peers detect a wiped journal by its new ID.
     long incarnation();
 
-    /// Tells what was kept. To be called once, before anything is written.
+    /// Replays the stored data. Call it once, before the first write.
     void replay(Replay replay) throws IOException;
 
-    /// Begins to add these changes, which stay as they are until that is done. Nothing else may be
-    /// written before.
+    /// Appends records asynchronously. Until the write completes, the caller must neither
+    /// modify the buffer nor start another write.
     ///
-    /// @return done once they are on disk, or with an [IOException] when they are not
+    /// @return a future that completes when the records are durable, or fails with an
+    ///   [IOException]
     CompletableFuture<?> write(ByteBuffer changes);
 
-    /// True when so much was written since the last snapshot that it is time for another.
+    /// Returns true if the journal has grown enough to need a snapshot.
     ///
-    /// @throws IOException when the last one could not be written
+    /// @throws IOException if the previous snapshot failed
     boolean wantsSnapshot() throws IOException;
 
-    /// Begins a snapshot, which takes the place of all that was written so far once it is on disk.
+    /// Starts a snapshot, which replaces all earlier records once it is durable.
     ///
-    /// @param state gives the bytes, later and on another thread; it may throw a
-    ///     [java.util.concurrent.CancellationException] to keep the journal instead
+    /// @param state encodes the state later, on another thread; it may throw a
+    ///   [java.util.concurrent.CancellationException] to keep the journal instead
     void snapshot(Supplier<byte[]> state) throws IOException;
 
-    /// Hears what was kept: at most one snapshot, then the changes since, in the order written.
+    /// Receives a journal's contents during recovery: at most one snapshot, then later records
+    /// in order.
     interface Replay {
 
         /// Receives the directory's properties before any data. By default, they must not change.
@@ -55,10 +57,10 @@ public interface Journal extends Closeable {
             return Optional.empty();
         }
 
-        /// The state to begin with.
+        /// Receives the snapshot.
         void snapshot(byte[] state) throws IOException;
 
-        /// Changes as they were written at once.
+        /// Receives the records of one write.
         void changes(ByteBuffer changes) throws IOException;
     }
 

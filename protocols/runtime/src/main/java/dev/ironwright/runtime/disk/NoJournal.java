@@ -5,13 +5,13 @@ import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Keeps nothing. A host without a journal cannot come back: the others refuse it, since it has
-/// forgotten what it promised.
+/// A journal that stores nothing, for in-memory servers. Peers reject such a server after a
+/// restart, because it has lost its state.
 public record NoJournal(long incarnation) implements Journal {
 
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
 
-    /// For a host that begins.
+    /// Creates a journal with a new random incarnation.
     public static NoJournal begin() {
         return new NoJournal(new SecureRandom().nextLong() | 1);
     }

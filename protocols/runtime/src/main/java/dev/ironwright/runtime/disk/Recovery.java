@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// Reads a folder after a stop or a crash: the newest snapshot, then the journals since.
+/// Recovers a data directory by reading the newest snapshot and the journal files after it.
 final class Recovery {
 
     static final String JOURNAL = "journal-";
@@ -38,12 +38,12 @@ final class Recovery {
         return number(JOURNAL, name) > 0 || number(SNAPSHOT, name) > 0;
     }
 
-    /// True for what a snapshot of this number replaces.
+    /// Returns true if a snapshot with this number makes the file obsolete.
     static boolean isBefore(String name, long number) {
         return isOurs(name) && Math.max(number(JOURNAL, name), number(SNAPSHOT, name)) < number;
     }
 
-    /// The number of the next frame, once all is told.
+    /// Returns the next frame number, after [#run].
     long next() {
         return next;
     }
@@ -58,7 +58,7 @@ final class Recovery {
         return stateBytes;
     }
 
-    /// Tells all, and cuts off what a crash left unfinished.
+    /// Replays the stored data and truncates a torn final write.
     void run() throws IOException {
         committed = CommitMark.read(disk, incarnation);
         var names = disk.names();
@@ -75,7 +75,7 @@ final class Recovery {
         }
         if (first < 0) {
             throw new IOException(
-                    "a journal is missing: file=%s/%s"
+                    "the journal file %s/%s is missing. Restore it, or replace the server."
                             .formatted(disk.place(), name(JOURNAL, next)));
         }
         for (int i = first; i < journals.size(); i++) {
@@ -89,7 +89,7 @@ final class Recovery {
         }
     }
 
-    /// An older snapshot is there only while the newest has just been finished. It does as well.
+    /// Falls back to an older snapshot, which exists only if a crash interrupted its deletion.
     private void readSnapshot(List<String> newestFirst) throws IOException {
         for (var name : newestFirst) {
             var file = ByteBuffer.wrap(disk.read(name));
@@ -116,7 +116,8 @@ final class Recovery {
         long number = number(JOURNAL, name);
         if (number > next) {
             throw new IOException(
-                    "a snapshot or journal is missing or truncated: folder=%s frame=%d next file=%s. Restore the file, or replace the host."
+                    ("a snapshot or journal is missing or truncated in %s: frame %d should precede"
+                                    + " %s. Restore the file, or replace the server.")
                             .formatted(disk.place(), next, name));
         }
         if (last && file.limit() <= FrameFile.HEADER) {
@@ -131,7 +132,7 @@ final class Recovery {
             var payload = FrameFile.payload(file, at, number);
             if (payload == null) {
                 if (!last || number <= committed || FrameFile.isFollowed(file, at, number + 1)) {
-                    throw damaged(name, at, "a frame is not what was written");
+                    throw damaged(name, at, "a frame is corrupt");
                 }
                 preserveTail(name, file.slice(at, file.limit() - at));
                 break;
@@ -167,7 +168,9 @@ final class Recovery {
 
     private IOException damaged(String name, int at, String fault) {
         return new IOException(
-                "a file of the host is damaged: %s: file=%s/%s byte=%d. Starting without it would break promises: bring back a copy of the whole folder that is not older, or replace the host."
+                ("a data file is damaged: %s (%s/%s, offset %d). Starting could lose"
+                                + " acknowledged writes. Restore an up-to-date copy of the whole"
+                                + " directory, or replace the server.")
                         .formatted(fault, disk.place(), name, at));
     }
 }

@@ -1,6 +1,4 @@
-/// Keeps what a host has taken in on disk, so that it can do the same again after a crash.
-///
-/// Knows nothing of hosts: changes and states are bytes here.
+/// Write-ahead logging, snapshots and crash recovery. Records and states are opaque bytes here.
 @NullMarked
 package dev.ironwright.runtime.disk;
 

@@ -1,11 +1,11 @@
 package dev.ironwright.runtime.simulation;
 
-/// A process that a simulation kills in the middle of something. No code catches it.
+/// Thrown by the simulated disk to crash a server in the middle of an operation.
 final class Crash extends Error {
 
     private static final long serialVersionUID = 1;
 
     Crash() {
-        super("the simulation kills the process", null, false, false);
+        super("simulated process crash", null, false, false);
     }
 }

@@ -2,8 +2,11 @@ package dev.ironwright.runtime.simulation;
 
 import java.util.random.RandomGenerator;
 
-/// What goes wrong in a simulation. Chances are of a thousand frames, times are milliseconds from one
-/// to the next on average; 0 is never.
+/// The fault rates of a [Simulation]. Zero disables a fault.
+///
+/// `loss` and `repetition` (duplication) are per thousand frames, and `disorder` enables
+/// reordering. The other numbers are mean intervals in milliseconds; `cuts` are broken
+/// connections.
 public record Faults(
         int loss,
         int repetition,
@@ -15,10 +18,10 @@ public record Faults(
         int clockJumps,
         Flaw flaw) {
 
-    /// All goes well.
+    /// No faults.
     public static final Faults NONE = new Faults(0, 0, false, 0, 0, 0, 0, 0, Flaw.NONE);
 
-    /// Some of them, rare or frequent.
+    /// Returns a random subset of faults with random rates.
     public static Faults random(RandomGenerator random) {
         return new Faults(
                 some(random, 1, 10, 100),
@@ -36,7 +39,7 @@ public record Faults(
         return random.nextBoolean() ? 0 : values[random.nextInt(values.length)];
     }
 
-    /// The same on a runtime that is itself wrong.
+    /// Returns a copy with the given durability bug injected.
     public Faults with(Flaw another) {
         return new Faults(
                 loss,

@@ -1,11 +1,11 @@
 package dev.ironwright.runtime.simulation;
 
-/// What is wrong with the runtime itself in a simulation that has to notice it.
+/// A deliberate durability bug, injected to test that the simulation detects it.
 public enum Flaw {
-    /// Nothing.
+    /// No bug.
     NONE,
-    /// What was synced is not on disk.
+    /// Fsync returns without making the data durable.
     DISKS_THAT_LIE,
-    /// Messages and acknowledgements leave before what they rest on is on disk.
+    /// Messages and acknowledgements are sent before their journal records are durable.
     LATE_WRITES
 }

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Writes changes only when the next ones come, against the contract.
+/// A deliberately faulty journal that reports each write as durable but delays it until the
+/// next.
 final class LateJournal implements Journal {
 
     private final Journal journal;

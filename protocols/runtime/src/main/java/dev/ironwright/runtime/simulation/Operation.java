@@ -2,9 +2,10 @@ package dev.ironwright.runtime.simulation;
 
 import dev.ironwright.runtime.HostName;
 
-/// What a client of a simulation asked and was answered.
+/// A completed request in a simulated client's history, for linearizability checking.
 ///
-/// @param asked its place in the order of all that happened; so is `answered`
+/// @param asked the logical time of the invocation
+/// @param answered the logical time of the response
 @SuppressWarnings("ArrayRecordComponent")
 public record Operation(
         HostName client, byte[] request, byte[] answer, long asked, long answered) {}

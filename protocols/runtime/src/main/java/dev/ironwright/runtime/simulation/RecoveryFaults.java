@@ -46,7 +46,9 @@ final class RecoveryFaults {
             damage(damaged, name);
             if (!recover(setup, damaged, transport).orElse(intact).equals(intact)) {
                 throw new AssertionError(
-                        "damage to %s of %s changed history".formatted(name, setup.self()));
+                        ("damage to the file %s of %s went undetected and changed the"
+                                        + " recovered state")
+                                .formatted(name, setup.self()));
             }
             var edited =
                     new HostSetup(

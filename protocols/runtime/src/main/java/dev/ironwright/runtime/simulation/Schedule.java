@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
 
-/// The time of a simulation, in milliseconds, and what is to happen.
+/// The event queue and virtual millisecond clock of a simulation.
 final class Schedule {
 
     private record Event(long time, long number, Runnable action) {}
@@ -29,12 +29,12 @@ final class Schedule {
         events.add(new Event(now + delay, number++, action));
     }
 
-    /// About this long from now: at once, or up to twice as long.
+    /// Schedules an action after a uniformly random delay with the given mean.
     void around(long delay, Runnable action) {
         after(random.nextLong(2 * delay + 1), action);
     }
 
-    /// Again and again, about this long apart; never when 0.
+    /// Repeats an action at the given mean interval, unless that is 0.
     void every(long delay, Runnable action) {
         if (delay > 0) {
             around(
@@ -46,17 +46,15 @@ final class Schedule {
         }
     }
 
-    /// True with so many chances of a thousand.
     boolean chance(int ofThousand) {
         return random.nextInt(1000) < ofThousand;
     }
 
-    /// How many things have happened.
+    /// Returns the number of events executed.
     long steps() {
         return steps;
     }
 
-    /// Lets the next thing happen.
     void step() {
         steps++;
         var event = events.remove();

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// A client of a simulation, which asks one thing after the other.
+/// A simulated client that sends requests sequentially and records their history.
 final class SimulatedClient implements SimulatedNetwork.Port {
 
     private static final long PATIENCE = 200;
     private static final long PAUSE = 10;
 
-    /// So often of a thousand requests another client begins, which has the name of this one.
+    /// The chance per thousand requests that a new session reuses this client's name.
     private static final int ANOTHER = 50;
 
     private final HostName name;

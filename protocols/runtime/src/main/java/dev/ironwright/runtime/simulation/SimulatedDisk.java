@@ -13,8 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A disk of which a crash leaves what was synced, and of the rest whatever chance wants: nothing, a
-/// part, or a part with other bytes in it.
+/// An in-memory disk on which a crash randomly loses, truncates or corrupts unsynced data.
 final class SimulatedDisk implements Disk {
 
     static final String FULL = "No space left on device";
@@ -22,7 +21,7 @@ final class SimulatedDisk implements Disk {
     /// More zeros would tell no more.
     private static final int MOST_RESERVED = 50;
 
-    /// The bytes of a file, and how many of them are synced.
+    /// The contents of a simulated file and the length of its synced prefix.
     private static final class Content {
         private byte[] bytes = {};
         private int synced;

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A server of a simulation: the real loop and the real journal, on a disk and a clock that are not.
+/// Runs the production host loop and journal on a simulated disk, network and clock.
 final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     private static final long DOWN = 100;
@@ -79,7 +79,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     /// The host as it runs now.
     HostLoop loop() {
         if (loop == null) {
-            throw new IllegalStateException("the host is down: host=" + name());
+            throw new IllegalStateException("cannot access the crashed server " + name());
         }
         return loop;
     }
@@ -172,10 +172,10 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void checkTime() {
         long time = loop().time();
         if (time < latest) {
-            throw new AssertionError("a host's time went back: host=%s".formatted(name()));
+            throw new AssertionError("the clock of %s ran backwards".formatted(name()));
         }
         if (latest > 0 && time - latest > DECADE / 2) {
-            throw new AssertionError("a host followed a clock that is years ahead: host=" + name());
+            throw new AssertionError("a system clock that is years ahead was adopted by " + name());
         }
         latest = time;
     }
@@ -188,7 +188,8 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
             return;
         }
         if (!isExpected(e)) {
-            throw new AssertionError("host=%s: %s".formatted(name(), e.getMessage()), e);
+            throw new AssertionError(
+                    "%s stopped unexpectedly: %s".formatted(name(), e.getMessage()), e);
         }
         crash();
     }
@@ -261,10 +262,11 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void checkDisk(HostLoop before) {
         try {
             if (!JournalCheck.isWhole(before, setup, () -> journal(disk.copy()))) {
-                throw new AssertionError("a host came back as another: host=" + name());
+                throw new AssertionError("crash recovery did not restore the state of " + name());
             }
         } catch (IOException e) {
-            throw new AssertionError("host=%s: %s".formatted(name(), e.getMessage()), e);
+            throw new AssertionError(
+                    "%s failed to recover: %s".formatted(name(), e.getMessage()), e);
         }
     }
 

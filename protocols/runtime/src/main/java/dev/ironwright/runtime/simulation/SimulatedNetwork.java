@@ -12,13 +12,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Connections between hosts, which break and come again. Frames take time.
+/// A simulated network with delay, loss, duplication, reordering, disconnections and
+/// partitions.
 final class SimulatedNetwork {
 
     private static final long DELAY = 2;
     private static final long RECONNECT = 30;
 
-    /// Hears what arrives at one host.
+    /// A server or client attached to the simulated network.
     interface Port extends Transport.Listener {
         HostName name();
 

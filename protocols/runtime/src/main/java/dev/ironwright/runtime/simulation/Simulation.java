@@ -19,11 +19,17 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// A whole system of any protocol in one thread: the real loops, links and journals, with a network,
-/// disks and clocks that fail as chance wants. The same seed does the same again.
+/// Deterministic simulation testing of a cluster. The production runtime runs on one thread,
+/// with network, disk and clock faults drawn from a seed.
 ///
-/// While it runs it checks that no host forgets anything that it told anybody, that each comes back as
-/// what it was, and that its time never goes back. What else is true of a protocol its own test asks.
+/// The simulation checks that acknowledged data is never lost, that recovery restores each
+/// server's state, and that host clocks are monotonic. Callers check protocol properties:
+///
+/// ```java
+/// var simulation = new Simulation(seed, plan, Faults.random(new Random(seed)));
+/// simulation.run(_ -> true);
+/// List<Operation> history = simulation.history();
+/// ```
 public final class Simulation {
 
     private static final long TROUBLE = 3000;
@@ -37,12 +43,12 @@ public final class Simulation {
     private final long seed;
     private boolean expectsForeignPeer;
 
-    /// What is simulated.
+    /// The cluster and workload to simulate.
     ///
-    /// @param servers their names, role by role
-    /// @param parameters those that differ from the defaults
-    /// @param bytesPerPeer what may wait for a server that is away
-    /// @param log where servers write down their steps, for `conform`
+    /// @param servers the server names, grouped by role
+    /// @param parameters overrides of the protocol's default parameters
+    /// @param bytesPerPeer the capacity of each peer's queue of unacknowledged messages
+    /// @param log the directory for step logs, which `ironwright conform` can check
     public record Plan(
             HostCode code,
             List<HostName> servers,
@@ -51,22 +57,22 @@ public final class Simulation {
             long bytesPerPeer,
             Optional<Path> log) {}
 
-    /// Clients that ask, one thing after the other.
+    /// The client workload of a simulation.
     ///
-    /// @param count how many there are
-    /// @param requests how often each of them asks
+    /// @param count the number of clients
+    /// @param requests the number of sequential requests per client
     public record Clients(int count, int requests, Request request) {
 
-        /// Nobody asks.
+        /// No clients.
         public static final Clients NONE = new Clients(0, 0, (_, _) -> new byte[0]);
     }
 
-    /// What is asked.
+    /// Generates a simulated request from the client's index and the request's number.
     public interface Request {
         byte[] of(int client, int number);
     }
 
-    /// A system that has not begun.
+    /// Creates a simulation without starting it.
     public Simulation(long seed, Plan plan, Faults faults) {
         this.seed = seed;
         this.faults = faults;
@@ -104,9 +110,10 @@ public final class Simulation {
         network.add(client);
     }
 
-    /// Runs for some seconds with trouble and then without, until all is done.
+    /// Injects faults for three simulated seconds. Then runs without faults until all servers
+    /// are up, all clients have finished, and `done` is true.
     ///
-    /// @throws AssertionError when something is wrong; the message has the seed
+    /// @throws AssertionError if a check fails; the message includes the seed
     public void run(Predicate<Simulation> done) {
         try {
             begin();
@@ -117,14 +124,14 @@ public final class Simulation {
             hosts.forEach(SimulatedHost::heal);
             while (!isDone() || !done.test(this)) {
                 if (schedule.now() > LONGEST) {
-                    throw new AssertionError("it does not come to an end");
+                    throw new AssertionError("the simulation did not finish within its time limit");
                 }
                 schedule.step();
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed=%d time=%d %s: %s"
-                            .formatted(seed, schedule.now(), faults, e.getMessage()),
+                    "the simulation with seed %d failed at %d ms: %s"
+                            .formatted(seed, schedule.now(), e.getMessage()),
                     e);
         } finally {
             hosts.forEach(SimulatedHost::closeLog);
@@ -153,7 +160,8 @@ public final class Simulation {
         long end = schedule.now() + LONGEST;
         while (host.hasForeignDisk() || !host.isUp()) {
             if (schedule.now() > end) {
-                throw new AssertionError("a server keeps running on a foreign disk: seed=" + seed);
+                throw new AssertionError(
+                        "a server kept running on another cluster's disk, with seed " + seed);
             }
             schedule.step();
         }
@@ -228,22 +236,22 @@ public final class Simulation {
                 && hosts.stream().allMatch(SimulatedHost::isUp);
     }
 
-    /// True when every message between servers has come and was acknowledged.
+    /// Returns true if every message between servers has been acknowledged.
     public boolean isQuiet() {
         return hosts.stream().allMatch(host -> host.loop().isAcknowledged());
     }
 
-    /// The servers as they are now; all of them run when [#run] asks whether it is done.
+    /// Returns the servers' hosts. All are up whenever [#run] evaluates its predicate.
     public List<Host> servers() {
         return hosts.stream().map(host -> host.loop().host()).toList();
     }
 
-    /// How often this happened, on all servers.
+    /// Returns a counter's total over all servers.
     public long count(Counters.Count what) {
         return hosts.stream().mapToLong(host -> host.counters().get(what)).sum();
     }
 
-    /// What clients asked and were answered, client by client.
+    /// Returns the completed requests, grouped by client.
     public List<Operation> history() {
         return clients.stream().flatMap(client -> client.history().stream()).toList();
     }

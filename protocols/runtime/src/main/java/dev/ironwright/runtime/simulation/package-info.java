@@ -1,4 +1,4 @@
-/// Runs the hosts of a protocol in one thread, with trouble of all kinds, the same again from a seed.
+/// Deterministic simulation testing of servers with fault injection. See [Simulation].
 @NullMarked
 package dev.ironwright.runtime.simulation;
 

@@ -24,7 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/// A journal in a real folder.
+/// Tests journal writes, snapshots and recovery on the real file system.
 class DiskJournalTest {
 
     private static final Map<String, String> OWNER = Map.of("host", "replica0");
@@ -109,7 +109,7 @@ class DiskJournalTest {
         var refusal = assertThrows(IOException.class, this::kept);
         assertTrue(refusal.getMessage().contains("damaged"), refusal.getMessage());
         assertTrue(
-                refusal.getMessage().contains(journal(1) + " byte=" + (two - 20)),
+                refusal.getMessage().contains(journal(1) + ", offset " + (two - 20)),
                 refusal.getMessage());
     }
 
@@ -145,7 +145,7 @@ class DiskJournalTest {
                         IOException.class,
                         () -> DiskJournal.open(folder, Map.of("host", "replica1")));
         assertTrue(
-                refusal.getMessage().endsWith("host=replica0 wanted=replica1"),
+                refusal.getMessage().contains("its host setting is replica0, not replica1."),
                 refusal.getMessage());
     }
 
@@ -180,7 +180,7 @@ class DiskJournalTest {
         var snapshot = folder.resolve(Recovery.name(Recovery.SNAPSHOT, 2));
         Files.write(snapshot, new byte[] {1}, StandardOpenOption.TRUNCATE_EXISTING);
         var refusal = assertThrows(IOException.class, this::kept);
-        assertTrue(refusal.getMessage().contains(snapshot + " byte="), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(snapshot + ", offset "), refusal.getMessage());
     }
 
     @Test
