@@ -2,6 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import atlantafx.base.theme.Styles;
 
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.workbench.controls.Panes;
 
@@ -17,7 +18,8 @@ import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
 
-/// A question of a scenario, with the steps that lead to it; it takes the place of the actions.
+/// Shows a scenario's current quiz question and the steps before it, in place of the action
+/// list.
 final class QuestionPane extends VBox {
 
     private final ScenarioQuestions model;
@@ -68,9 +70,9 @@ final class QuestionPane extends VBox {
         var opened = model.openedProperty().get().orElseThrow();
         var all = opened.replayed().questions();
         number.setText("Question %d of %d".formatted(all.indexOf(question.get()) + 1, all.size()));
-        place.setText("Then, what is %s?".formatted(question.get().line().place()));
+        place.setText("After these steps, what is %s?".formatted(question.get().line().place()));
         var lines = new ArrayList<Node>();
-        int step = Math.max(opened.shown(), 0);
+        int step = TraceTree.number(Math.max(opened.shown(), 0));
         for (var line : opened.ahead()) {
             if (line.equals(question.get().line())) {
                 break;
