@@ -19,9 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The text of the banner where it is not about the last run: what came of the claims, or a
-/// trace
-/// that no run found.
+/// Computes the status banner for the Claims page, and for traces that did not come from the
+/// last search.
 final class BannerText {
 
     private static final int NAMED = 4;
@@ -45,7 +44,7 @@ final class BannerText {
         this.opened = opened;
     }
 
-    /// The words; empty where the run's own are the right ones.
+    /// Returns the banner, or empty if the last search's banner applies.
     ObjectBinding<Optional<Banner>> words() {
         return Bindings.createObjectBinding(
                 this::say,
@@ -72,7 +71,7 @@ final class BannerText {
         };
     }
 
-    /// True of a trace that the last run did not find.
+    /// Returns whether the trace came from something other than the last search.
     private boolean foreign(DisplayedTrace displayed) {
         return run.stateProperty()
                 .get()
@@ -105,7 +104,7 @@ final class BannerText {
             return new Banner(
                     Mood.NEUTRAL,
                     "%s has %s".formatted(opened.getValue(), count(rows.size(), "claim")),
-                    "Shift+F7 checks all of them, F7 the selected one alone.",
+                    "Press Shift+F7 to check all claims, or F7 to check the selected one.",
                     "");
         }
         var mood = claims.remarkProperty().get().isEmpty() ? mood(rows) : Mood.NEUTRAL;
@@ -137,7 +136,7 @@ final class BannerText {
         }
         return rows.stream().allMatch(row -> row.finding().outcome().good())
                 ? opened.getValue() + " satisfies all its claims"
-                : opened.getValue() + ": nothing that was checked is broken";
+                : opened.getValue() + ": no violation found";
     }
 
     /// How many came to what, such as `holds 7, violated 1`, in the order of the outcomes.

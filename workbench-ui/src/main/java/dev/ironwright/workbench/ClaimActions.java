@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Checks claims of what is open, within the bounds of the form. What was changed is saved first.
+/// Starts claim and induction checks of the open model with the form's bounds, saving edits
+/// first.
 public final class ClaimActions {
 
     private final ClaimsPageViewModel claims;
@@ -27,14 +28,15 @@ public final class ClaimActions {
     private final Attempt attempt;
     private final BooleanBinding possible;
 
-    /// Does something with a model, and tells what is wrong with it if that fails.
+    /// Instantiates a model and runs an action on it, reporting any model error to the user.
     @FunctionalInterface
     interface Attempt {
         void with(Loaded model, Consumer<Subject> then);
     }
 
-    /// @param hunting true while no claim is checked by a search
-    /// @param unready why nothing can be checked; empty when it can
+    /// @param hunting whether a manual bug hunt has disabled searches
+    ///
+    /// @param unready supplies the reason that the model cannot be checked, or an empty string
     ClaimActions(
             ClaimsPageViewModel claims,
             SourceViewModel source,
@@ -57,12 +59,10 @@ public final class ClaimActions {
                         claims.working());
     }
 
-    /// True when claims can be checked now.
     public BooleanBinding possible() {
         return possible;
     }
 
-    /// Checks the selected claim alone.
     public void checkSelected() {
         claims.selectedProperty().get().ifPresent(name -> check(List.of(name)));
     }

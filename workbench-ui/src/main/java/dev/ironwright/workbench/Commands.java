@@ -12,7 +12,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Everything that can be done in the window, with the keys that do it.
+/// All commands of the workbench, with their keyboard shortcuts.
 record Commands(
         Files files,
         Runs runs,
@@ -21,7 +21,7 @@ record Commands(
         Moves moves,
         ViewCommands views) {
 
-    /// Opening and saving.
+    /// Commands that open and save files.
     record Files(
             Command begin,
             Command open,
@@ -88,7 +88,7 @@ record Commands(
         }
     }
 
-    /// Running.
+    /// Commands that control searches, simulations and the local cluster.
     record Runs(
             Command start,
             Command pause,
@@ -141,7 +141,7 @@ record Commands(
                             model.samples().size().working().not(),
                             model.starting()::estimate),
                     new Command(
-                            "Walk at random",
+                            "Simulate",
                             Feather.SHUFFLE,
                             List.of("F9"),
                             model.samples().walks().working().not(),
@@ -154,7 +154,7 @@ record Commands(
                             model.starting()::startCluster),
                     followLogs(model, choosers),
                     new Command(
-                            "End the cluster",
+                            "Stop the cluster",
                             Feather.POWER,
                             List.of("Shift+F10"),
                             model.cluster().running(),
@@ -190,7 +190,7 @@ record Commands(
         }
     }
 
-    /// Going to a page.
+    /// Commands that switch pages.
     record Pages(
             Command model,
             Command search,
@@ -219,7 +219,7 @@ record Commands(
         }
     }
 
-    /// Moving through what is explored by hand.
+    /// Commands that navigate an interactive exploration.
     record Moves(
             Command exploreOn,
             Command searchOn,
@@ -300,7 +300,6 @@ record Commands(
         }
     }
 
-    /// In groups, as a menu shows them.
     List<List<Command>> groups() {
         return List.of(
                 files.all(),
@@ -311,7 +310,7 @@ record Commands(
                 views.all());
     }
 
-    /// Makes the keys work in this window.
+    /// Registers all keyboard shortcuts.
     void install(Scene scene) {
         groups().stream().flatMap(List::stream).forEach(command -> command.install(scene));
     }

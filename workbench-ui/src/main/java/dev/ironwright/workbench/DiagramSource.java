@@ -7,7 +7,7 @@ import dev.ironwright.workbench.trace.TraceViewModel;
 
 import java.util.Optional;
 
-/// Gives diagrams what they draw.
+/// Keeps the diagrams up to date with the latest search and the displayed trace.
 record DiagramSource(ExecutionDiagrams diagrams) {
 
     /// State machines are those of what was searched last.

@@ -9,7 +9,7 @@ import dev.ironwright.workbench.services.Threads;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Saves what is drawn, to show it to others.
+/// Exports diagrams to files, choosing the format by file extension.
 public final class DrawingFiles {
 
     private final Outputs outputs;
@@ -31,12 +31,12 @@ public final class DrawingFiles {
     private void save(Path file, Exported<?> drawn, Runnable again) {
         var writer = drawn.writer(file);
         if (writer.isEmpty()) {
-            notices.tell("The end of a name says what is written: " + drawn.formats().allEndings());
+            notices.tell("Unsupported file extension. Use one of: " + drawn.formats().allEndings());
             return;
         }
         var after =
                 new Outputs.After(
-                        () -> notices.tell("The drawing is in " + file), notices::fault, again);
+                        () -> notices.tell("Saved the drawing to " + file), notices::fault, again);
         threads.ask(
                 () -> writer.get().get(), bytes -> outputs.writeBytes(Map.of(file, bytes), after));
     }

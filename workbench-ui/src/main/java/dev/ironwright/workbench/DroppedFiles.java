@@ -5,7 +5,7 @@ import javafx.scene.input.TransferMode;
 
 import java.util.function.Consumer;
 
-/// Files that are dropped on the window.
+/// Opens models and traces that are dropped on the window.
 final class DroppedFiles {
 
     private DroppedFiles() {}

@@ -7,16 +7,16 @@ import dev.ironwright.workbench.services.Settings;
 import java.nio.file.Path;
 import java.util.Set;
 
-/// The model and the page that were open when the window closed, which the next start opens again.
+/// Saves the open model and page, and restores them at the next startup.
 public record LastSession(Settings settings) {
 
     private static final String MODEL = "model";
     private static final String PAGE = "page";
 
-    /// The others show what a search has found, which is gone.
+    /// The pages worth restoring. Search results do not survive a restart.
     private static final Set<Page> KEPT = Set.of(Page.EXPLORE, Page.CLAIMS, Page.CLUSTER);
 
-    /// Opens them, when there are any and the model is still there.
+    /// Reopens the last model and page, if the model still exists.
     public void reopen(WorkbenchViewModel window) {
         var last = settings.get(MODEL).filter(spec -> !spec.isEmpty());
         last.flatMap(spec -> ModelPlace.in(Path.of(""), spec))
@@ -33,14 +33,14 @@ public record LastSession(Settings settings) {
                 });
     }
 
-    /// Unless the user has gone elsewhere meanwhile.
+    /// Switches pages unless the user already has.
     private static void show(Page page, WorkbenchViewModel window) {
         if (window.pageProperty().get() == Page.MODEL) {
             window.pageProperty().set(page);
         }
     }
 
-    /// Keeps from now on what is open.
+    /// Starts persisting the open model and page.
     public void remember(WorkbenchViewModel window) {
         window.source()
                 .specProperty()
@@ -48,7 +48,7 @@ public record LastSession(Settings settings) {
         window.pageProperty().addListener((_, _, page) -> settings.put(PAGE, page.name()));
     }
 
-    /// The same model, whatever folder the next start is in; the list of files used last has it, too.
+    /// Makes a model's path independent of the working directory.
     static String absolute(String spec) {
         return ModelPlace.in(Path.of(""), spec).orElse(spec);
     }

@@ -8,7 +8,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Opens the manual where it tells of the page that is shown.
+/// The F1 command, which opens the manual's section on the current page.
 final class ManualCommand {
 
     private ManualCommand() {}

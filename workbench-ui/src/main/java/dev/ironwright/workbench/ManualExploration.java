@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Explores what is open by hand, and knows when something newer is open.
+/// Starts interactive exploration of the open model, and detects edits that make it outdated.
 public final class ManualExploration {
 
     private final WorkbenchViewModel window;
@@ -21,10 +21,10 @@ public final class ManualExploration {
     private final ExplorationUpdate update;
     private final BooleanBinding old;
 
-    /// What was open when exploring by hand began last.
+    /// The model that was open when the latest exploration began.
     private String beside = "";
 
-    /// What was explored by hand when it was what is open, and no scenario.
+    /// The explorations started from the editor's model rather than from a scenario.
     private final List<Subject> begun = new ArrayList<>();
 
     ManualExploration(WorkbenchViewModel window, ExplorationUpdate update, Attempt attempt) {
@@ -40,12 +40,12 @@ public final class ManualExploration {
                         window.form().command());
     }
 
-    /// Begins to explore what is open, from an initial state. What was changed is saved first.
+    /// Saves edits, then explores the open model from an initial state.
     public void begin() {
         with(window.explore()::begin);
     }
 
-    /// As above, when nothing is explored by hand yet, or when another model is open since.
+    /// Starts an exploration unless the open model already has one.
     public void beginUnlessBegun() {
         var other =
                 !window.explore().begun() || !beside.equals(window.source().specProperty().get());
@@ -54,7 +54,7 @@ public final class ManualExploration {
         }
     }
 
-    /// Takes the steps that were taken in an older version of the model in what is open.
+    /// Replays the explored steps against the edited model.
     public void replay() {
         with(update::replay);
     }
@@ -87,7 +87,7 @@ public final class ManualExploration {
         window.pageProperty().set(Page.EXPLORE);
     }
 
-    /// True when what is explored is not what the source and the form say now.
+    /// Whether the source or form has changed since the exploration began.
     public BooleanBinding isOld() {
         return old;
     }

@@ -9,7 +9,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// What else can be done with a model and a trace, and what the manual says.
+/// Commands for manual bug hunts, mutation testing, code generation, trace reduction and help.
 record ModelCommands(
         Command hunt, Command mutate, Command generate, Command reduce, Command manual) {
 
@@ -17,12 +17,12 @@ record ModelCommands(
         var showing = window.trace().showingProperty();
         return new ModelCommands(
                 new Command(
-                        "Find the bug by hand, or search again",
+                        "Start or end a manual bug hunt",
                         Feather.CROSSHAIR,
                         List.of(),
                         () -> window.hunt(!window.explore().huntingProperty().get())),
                 new Command(
-                        "Make mistakes in the model",
+                        "Run mutation testing",
                         Feather.SCISSORS,
                         List.of("Shift+F8"),
                         window.samples().mutants().working().not(),

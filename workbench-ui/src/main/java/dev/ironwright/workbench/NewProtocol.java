@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 
-/// Begins a protocol from a template, in a folder of its own, and opens it.
+/// Creates a protocol project from a template and opens it.
 final class NewProtocol {
 
     private final WorkbenchViewModel window;
@@ -32,10 +32,10 @@ final class NewProtocol {
         window.questions()
                 .ask(
                         new Question(
-                                "Which protocol do you begin with?",
-                                "Hosts that send each other messages, threads that share variables,"
-                                    + " or agreement by a majority. Each is small and holds; beside"
-                                    + " it lie a bug to try and a test.",
+                                "Choose a template for the new protocol",
+                                "The templates cover message passing, shared"
+                                        + " variables and majority consensus. Each contains a"
+                                        + " small passing model, a seeded bug and a test.",
                                 List.of(
                                         answer("Messages", Template.MESSAGES),
                                         answer("Shared variables", Template.SHARED),

@@ -6,20 +6,20 @@ import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.source.SourceViewModel;
 
-/// Whether what is open can be explored, and why not.
+/// Determines whether the open model can be checked, and explains why if it cannot.
 record Readiness(
         SourceViewModel source, FormViewModel form, RunViewModel run, ExploreViewModel explore) {
 
     static final String HUNTING =
-            "The bug is to be found by hand: no search shows the way. The menu ends the hunt.";
+            "Searches are disabled during a manual bug hunt. End the hunt from the menu.";
 
-    /// Why Run can do nothing now; empty when it can.
+    /// Returns why Run is disabled, or an empty string.
     String whyNotRun() {
         if (explore.huntingProperty().get()) {
             return HUNTING;
         }
         if (run.stateProperty().get().running()) {
-            return "A search is going on: stop it first.";
+            return "A search is already running. Stop it first.";
         }
         if (source.stateProperty().get() instanceof ModelState.Compiling) {
             return ""; // It runs as soon as that is done.
@@ -27,18 +27,18 @@ record Readiness(
         return unready();
     }
 
-    /// Why what is open cannot be explored; empty when it can.
+    /// Returns why the model cannot be explored, or an empty string.
     String unready() {
         var state = source.stateProperty().get();
         if (state instanceof ModelState.None) {
-            return "Open a protocol first: pick one in the library.";
+            return "No model is open. Select a protocol in the library.";
         }
         if (state instanceof ModelState.Compiling) {
             return "The model is being compiled.";
         }
         var clash = source.clashingProperty().get();
         if (clash.isPresent()) {
-            return "Another program has changed %s: say above the source what to keep."
+            return "Another program has changed %s. Choose which version to keep on the Model page."
                     .formatted(clash.get().shortName());
         }
         if (state instanceof ModelState.Broken && !source.dirtyProperty().get()) {

@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Starts what is searched, estimated or walked. What was changed is saved first.
+/// Starts searches, simulations and other operations on the open model, saving edits first.
 public final class RunActions {
 
     private static final String HELD =
-            "Nothing is searched from here while a question is open, or the bug is to be found by"
-                    + " hand.";
+            "Searches are disabled. Answer the scenario's question or end the manual"
+                    + " bug hunt first.";
 
     private final WorkbenchViewModel window;
     private final Samples samples;
@@ -28,7 +28,6 @@ public final class RunActions {
         this.attempt = attempt;
     }
 
-    /// Explores what is open.
     public void run() {
         if (window.hindrance().get().isEmpty()) {
             saved(subject -> {
@@ -43,25 +42,22 @@ public final class RunActions {
         }
     }
 
-    /// Tells how many states what is open has.
     public void estimate() {
         ready(subject ->
                 samples.estimate(subject, flags -> window.form().estimate(subject.spec(), flags)));
     }
 
-    /// Takes random walks through what is open.
     public void walk() {
         ready(subject ->
                 samples.walk(subject, flags -> window.form().simulation(subject.spec(), flags)));
     }
 
-    /// Tries small mistakes in what is open.
     public void mutate() {
         ready(subject ->
                 samples.mutate(subject, window.form().about("mutate", subject.spec(), Map.of())));
     }
 
-    /// Writes the implementation of what is open into a new folder in this one.
+    /// Generates the implementation into a new subfolder of `folder`.
     public void generate(Path folder) {
         ready(subject -> {
             var made = folder.resolve(subject.name());
@@ -81,8 +77,7 @@ public final class RunActions {
                 });
     }
 
-    /// Explores by hand from the selected step on: of the running cluster on its page, else of the
-    /// trace.
+    /// Explores from the selected step of the cluster or trace, depending on the page.
     public void exploreFromHere() {
         if (window.pageProperty().get() == Page.CLUSTER) {
             window.cluster()
@@ -97,13 +92,12 @@ public final class RunActions {
                         window.manualExploration().begin(it.subject(), trace.untilHere(it), true));
     }
 
-    /// Explores what can follow the selected state of the trace, or the one where one stands by
-    /// hand: whichever page is shown.
+    /// Searches from the state selected on the Trace or Explore page.
     public void searchFromHere() {
         if (window.pageProperty().get() == Page.EXPLORE && window.explore().isHeld()) {
             window.notices().tell(HELD);
         } else if (window.run().running().get()) {
-            window.notices().tell("A search is going on: stop it first.");
+            window.notices().tell("A search is already running. Stop it first.");
         } else if (window.pageProperty().get() == Page.EXPLORE) {
             var explore = window.explore();
             explore.subject()
@@ -119,8 +113,8 @@ public final class RunActions {
         if (displayed.ending() == DisplayedTrace.Ending.UNINDUCTIVE) {
             window.notices()
                     .tell(
-                            "This trace begins in a state that may be out of reach, so what follows"
-                                    + " need not happen. Search from an execution.");
+                            "This trace starts in a state that may be unreachable."
+                                    + " Search from a trace that starts in an initial state.");
             return;
         }
         onward(displayed.subject(), window.trace().untilHere(displayed));
@@ -137,12 +131,11 @@ public final class RunActions {
         }
     }
 
-    /// Starts the servers that are generated from what is open.
     public void startCluster() {
         ready(Page.CLUSTER, window.cluster()::start);
     }
 
-    /// Follows servers of what is open that others run, by their logs.
+    /// Checks the step logs of externally started servers.
     public void followLogs(Path folder) {
         ready(Page.CLUSTER, subject -> window.cluster().follow(subject, folder));
     }

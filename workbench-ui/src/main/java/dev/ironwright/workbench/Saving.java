@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Copies what is open, and asks before text that was not saved is given up.
+/// Saves copies of the open model, offers crash recovery, and prompts before edits are
+/// discarded.
 public final class Saving {
 
     private final SourceViewModel source;
@@ -44,19 +45,19 @@ public final class Saving {
             file.ifPresent(it ->
                     window.notices()
                             .tell(
-                                    "Another program has changed %s: the Model page asks what is to become of it."
+                                    ("Another program has changed %s. Choose which"
+                                                    + " version to keep on the Model page.")
                                             .formatted(it.shortName())));
         }
     }
 
-    /// Follows what other programs do to the open files, and keeps what is not saved for the case
-    /// that the window ends without asking. Called every second.
+    /// Polls for external changes and backs up unsaved edits. Called every second.
     public void watch() {
         source.look();
         recovery.ifPresent(Recovery::keep);
     }
 
-    /// Offers text that was not saved when a window ended without asking.
+    /// Offers to recover edits left by a crash.
     public void offerLost() {
         recovery.ifPresent(from -> from.lost(all -> all.forEach((at, it) -> offer(from, at, it))));
     }
@@ -66,11 +67,11 @@ public final class Saving {
         window.questions()
                 .ask(
                         new Question(
-                                "Bring back what was not saved?",
-                                names + "\n\nThe window ended before these changes were saved.",
+                                "Recover unsaved changes?",
+                                names + "\n\nThe workbench exited before these changes were saved.",
                                 List.of(
                                         Answer.safe(
-                                                "Bring it back",
+                                                "Recover",
                                                 () ->
                                                         leave(() ->
                                                                 window.recover(
@@ -78,10 +79,10 @@ public final class Saving {
                                                                         () ->
                                                                                 from.settled(
                                                                                         place)))),
-                                        Answer.harmful("Discard it", () -> from.settled(place)))));
+                                        Answer.harmful("Discard", () -> from.settled(place)))));
     }
 
-    /// Begins a protocol of the user's own.
+    /// Creates a new protocol project.
     public void begin(Choosers choosers) {
         leave(() -> new NewProtocol(window, choosers, outputs).begin());
     }
@@ -110,7 +111,7 @@ public final class Saving {
                 .replace(':', '-');
     }
 
-    /// Writes the shown text, which another program's change is in the way of, into another file.
+    /// Saves the editor's version of a conflicting file under another name.
     public void mine(Choosers choosers) {
         source.fileProperty()
                 .get()
@@ -124,7 +125,7 @@ public final class Saving {
     }
 
     private void settled(OpenFile file, Path copy) {
-        window.notices().tell("Your text is in " + copy);
+        window.notices().tell("Saved your version to " + copy);
         if (file.clashProperty().get().orElse(null) instanceof Clash.Changed) {
             source.takeTheirs(file);
         } else if (source.filesProperty().get().size() == 1) {
@@ -138,7 +139,7 @@ public final class Saving {
         outputs.write(texts, new Outputs.After(done, window.notices()::fault, elsewhere));
     }
 
-    /// Goes on when nothing would be lost by closing the window, or when the user says so.
+    /// Runs `then` once the user has confirmed losing any running search, edits or notes.
     public void close(Runnable then) {
         Runnable end =
                 () -> {
@@ -154,8 +155,8 @@ public final class Saving {
                 .ask(
                         new Question(
                                 "Stop the search and close the window?",
-                                "A search is going on. Only one that is kept in a folder can go on"
-                                        + " later.",
+                                "A search is running. It can be resumed later only if"
+                                        + " it has a checkpoint folder.",
                                 List.of(Answer.harmful("Stop and close", rest))));
     }
 
@@ -169,8 +170,8 @@ public final class Saving {
                 .ask(
                         new Question(
                                 "Close without saving your notes?",
-                                "What you wrote about a path in Explore is lost unless the path is"
-                                        + " saved as a scenario.",
+                                "Your notes on the Explore page will be lost unless"
+                                        + " you save the path as a scenario.",
                                 List.of(
                                         Answer.safe(
                                                 "Show the path",
@@ -181,7 +182,7 @@ public final class Saving {
                                         Answer.harmful("Close without saving", then))));
     }
 
-    /// Goes on when nothing is unsaved, or when the user has said what is to become of it.
+    /// Runs `then` once all edits are saved or discarded.
     public void leave(Runnable then) {
         var unsaved = source.unsavedFiles();
         if (unsaved.isEmpty()) {
@@ -197,7 +198,7 @@ public final class Saving {
                                         ? "Save the changes to %s?"
                                                 .formatted(unsaved.getFirst().shortName())
                                         : "Save the changes to %d files?".formatted(unsaved.size()),
-                                names + "\n\nWhat is not saved is lost.",
+                                names + "\n\nUnsaved changes will be lost.",
                                 List.of(
                                         Answer.safe("Save", () -> source.write(then)),
                                         Answer.harmful(

@@ -8,7 +8,7 @@ import javafx.scene.control.Tab;
 
 import java.util.function.Consumer;
 
-/// What is told of a protocol beside the coverage of its search.
+/// Connects the analysis tabs, such as size estimation and simulation, to their commands.
 final class SearchTabs {
 
     private SearchTabs() {}

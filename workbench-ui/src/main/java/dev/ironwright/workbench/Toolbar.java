@@ -26,7 +26,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 import java.util.Locale;
 
-/// The bar at the top: library, save, run, the pages, the theme, and a menu of everything.
+/// The main toolbar, with the run controls, page selector and command menu.
 final class Toolbar extends HBox {
 
     private final WorkbenchViewModel model;
@@ -116,7 +116,7 @@ final class Toolbar extends HBox {
     private MenuButton menu() {
         var menu = new MenuButton("", Icons.of(Feather.MENU));
         menu.getStyleClass().addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow");
-        Buttons.explain(menu, "Everything the window can do, with its keys");
+        Buttons.explain(menu, "All commands and shortcuts");
         menu.setAccessibleText("Menu");
         for (var group : commands.groups()) {
             if (!menu.getItems().isEmpty()) {

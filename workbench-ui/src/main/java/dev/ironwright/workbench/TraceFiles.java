@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Saves the trace that is shown, and opens stored ones.
+/// Exports the displayed trace, and opens saved traces by replaying them against their model.
 public final class TraceFiles {
 
     /// How the names of stored traces end that can be opened again.
@@ -105,13 +105,13 @@ public final class TraceFiles {
         if (format.isEmpty() && !isStored(file.toString())) {
             window.notices()
                     .tell(
-                            "The end of a name says what is written: %s, %s"
+                            "Unsupported file extension. Use one of: %s, %s"
                                     .formatted(STORED, FileFormats.EXECUTION.allEndings()));
             return;
         }
         var after =
                 new Outputs.After(
-                        () -> window.notices().tell("The trace is in " + file),
+                        () -> window.notices().tell("Saved the trace to " + file),
                         window.notices()::fault,
                         () -> save(choosers));
         threads.ask(
@@ -178,13 +178,16 @@ public final class TraceFiles {
                         .map(name -> ModelPlace.beside(file, name))
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "The trace names no model: file=" + file));
+                                        file
+                                                + " does not name its model. Open a trace"
+                                                + " saved by Ironwright."));
         var loaded = opener.open(spec, stored.classPath());
         var instance = loaded.model().within(stored.settings(), stored.foundOver());
         if (!(new Replay(instance).follow(stored.story())
                 instanceof Replay.Answer.Accepted(var trace))) {
             throw new IllegalArgumentException(
-                    "%s cannot do what the trace says. ./ironwright trace %s says where they differ."
+                    ("The model %s cannot replay this trace. Run ./ironwright trace %s"
+                                    + " to find the mismatch.")
                             .formatted(spec, file));
         }
         var subject =

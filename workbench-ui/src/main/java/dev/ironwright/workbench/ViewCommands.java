@@ -8,9 +8,9 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Moving the focus or the panes, and their size, changing nothing else.
+/// Commands for finding and renaming text, and for the window's layout, theme and zoom.
 record ViewCommands(List<Command> all, Command library, Command theme, Command present) {
-    /// What the panes do, for the commands below.
+    /// The window operations that view commands invoke.
     interface Panes {
         void find();
 
@@ -44,7 +44,7 @@ record ViewCommands(List<Command> all, Command library, Command theme, Command p
                         appearance::toggle);
         var present =
                 new Command(
-                        "Present or work",
+                        "Presentation mode",
                         Feather.MONITOR,
                         List.of("Shift+F11"),
                         panes::togglePresenting);
@@ -60,11 +60,7 @@ record ViewCommands(List<Command> all, Command library, Command theme, Command p
                                 Feather.EDIT_2,
                                 List.of("Shortcut+H"),
                                 panes::replace),
-                        new Command(
-                                "Rename what is at the caret",
-                                Feather.EDIT_3,
-                                List.of("F2"),
-                                panes::rename),
+                        new Command("Rename symbol", Feather.EDIT_3, List.of("F2"), panes::rename),
                         new Command(
                                 "Find a step of the trace",
                                 Feather.HASH,
@@ -85,7 +81,7 @@ record ViewCommands(List<Command> all, Command library, Command theme, Command p
     private static List<Command> sizes(Panes panes, Appearance appearance) {
         return List.of(
                 new Command(
-                        "Larger",
+                        "Zoom in",
                         Feather.ZOOM_IN,
                         List.of(
                                 "Shortcut+Plus",
@@ -94,12 +90,12 @@ record ViewCommands(List<Command> all, Command library, Command theme, Command p
                                 "Shortcut+Add"),
                         appearance::larger),
                 new Command(
-                        "Smaller",
+                        "Zoom out",
                         Feather.ZOOM_OUT,
                         List.of("Shortcut+Minus", "Shortcut+Subtract"),
                         appearance::smaller),
                 new Command(
-                        "Usual size",
+                        "Reset zoom",
                         Feather.ROTATE_CCW,
                         List.of("Shortcut+0", "Shortcut+Numpad 0"),
                         () -> appearance.scale(1)),

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Asks with the dialogs of the platform.
+/// Implements [Choosers] with the platform's file dialogs and web browser.
 final class WindowChoosers implements Choosers {
 
     private final Window owner;
@@ -101,7 +101,7 @@ final class WindowChoosers implements Choosers {
     public Optional<Path> saveTrace(String suggestion) {
         var chooser = saving("Save the trace", suggestion, FileFormats.EXECUTION);
         chooser.getExtensionFilters()
-                .add(filter("Stored trace, to be opened again", TraceFiles.STORED.substring(1)));
+                .add(filter("Replayable ITF trace", TraceFiles.STORED.substring(1)));
         return chosen(
                 chooser,
                 file ->

@@ -8,7 +8,7 @@ import javafx.stage.Stage;
 
 import java.util.Optional;
 
-/// Where the window was and how large, from one start to the next.
+/// Persists the window's position and size across restarts.
 record WindowPlace(Settings settings) {
 
     private static final String KEY = "window";

@@ -48,7 +48,7 @@ import javafx.util.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The window's content: the library at the left, the banner and the pages at the right of it.
+/// The root view of the main window: toolbar, protocol library, status banner and pages.
 public final class Workbench implements ViewCommands.Panes {
 
     private static final double LIBRARY = 260;
@@ -107,17 +107,15 @@ public final class Workbench implements ViewCommands.Panes {
         model.library().load();
     }
 
-    /// Saves what is drawn, to show it to others.
     private Consumer<Exported<?>> saver(Choosers choosers) {
         return drawn -> model.drawings().save(drawn, choosers);
     }
 
-    /// The content, for a scene.
     public Parent root() {
         return whole;
     }
 
-    /// Makes the keys work.
+    /// Installs shortcuts, file dropping and polling for external changes.
     public void install(Scene scene) {
         commands.install(scene);
         selection.install(scene);
@@ -128,7 +126,6 @@ public final class Workbench implements ViewCommands.Panes {
                         Popups.scale(window, whole.factorProperty());
                     }
                 });
-        // Other programs change what is open, too.
         var watch = new Timeline(new KeyFrame(LOOK_EVERY, _ -> model.saving().watch()));
         watch.setCycleCount(Animation.INDEFINITE);
         scene.windowProperty()
@@ -162,12 +159,12 @@ public final class Workbench implements ViewCommands.Panes {
     public void toggleFullScreen() {
         if (whole.getScene().getWindow() instanceof Stage stage) {
             stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH); // Esc stops a search
-            stage.setFullScreenExitHint("F11 leaves the full screen");
+            stage.setFullScreenExitHint("Press F11 to exit full screen");
             stage.setFullScreen(!stage.isFullScreen());
         }
     }
 
-    /// Without the bars and lists around a diagram, for those who see it from afar.
+    /// Toggles presentation mode, which hides the toolbars and lists.
     @Override
     public void togglePresenting() {
         presenting.set(!presenting.get());
@@ -218,7 +215,7 @@ public final class Workbench implements ViewCommands.Panes {
         trace.get().find();
     }
 
-    /// A diagram wants the whole width of a small window: the library steps aside for it.
+    /// Hides the library in narrow windows on pages that need the full width.
     private void makeRoom(Page page) {
         var shown = columns.getItems().contains(library);
         if ((page == Page.TRACE
@@ -278,7 +275,7 @@ public final class Workbench implements ViewCommands.Panes {
                 });
         VBox.setVgrow(pages, Priority.ALWAYS);
         var banner = new WorkbenchBanner(model, source).view();
-        // What is explored by hand has a strip of its own, and the diagram wants the room.
+        // Explore and Cluster have their own status areas.
         Runnable update =
                 () -> {
                     var page = model.pageProperty().get();
@@ -293,11 +290,11 @@ public final class Workbench implements ViewCommands.Panes {
         return middle;
     }
 
-    /// A page is made and comes into the window when it is first shown: the window opens sooner.
+    /// Adds pages on first use, to speed up startup.
     private static void show(StackPane pages, Node page) {
         if (!pages.getChildren().contains(page)) {
             pages.getChildren().add(page);
-            // Split panes have their content from now on, which can take the focus.
+            // Creates the split panes' children, so that they can take the focus.
             page.applyCss();
         }
         pages.getChildren().forEach(each -> Panes.show(each, each.equals(page)));

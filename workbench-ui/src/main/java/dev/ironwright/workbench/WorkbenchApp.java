@@ -2,9 +2,8 @@ package dev.ironwright.workbench;
 
 import javafx.application.Application;
 
-/// Opens the window. Start here.
-///
-/// A class of its own, because Java refuses to start an [Application] from the class path.
+/// The workbench's entry point. It is a separate class because the Java launcher cannot start
+/// an [Application] subclass when JavaFX is on the class path.
 public final class WorkbenchApp {
 
     private WorkbenchApp() {}

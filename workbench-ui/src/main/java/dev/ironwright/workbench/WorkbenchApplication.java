@@ -31,10 +31,11 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Puts the window together with the real services, and remembers how the user left it.
+/// The JavaFX application. Creates the main window and its services, and restores user
+/// settings.
 public final class WorkbenchApplication extends Application {
 
-    /// Whether the window says when it is there, and closes: the build shows the JVM what a start needs.
+    /// A system property that makes the window exit once drawn, for JVM training runs.
     private static final String CLOSES = "ironwright.closes";
 
     private static final String THEME = "theme";
@@ -79,7 +80,7 @@ public final class WorkbenchApplication extends Application {
                 });
         stage.show();
         var root = workbench.root();
-        // What is not in the first frame would delay it.
+        // Defer the remaining work until after the first frame.
         Panes.afterLayout(root, () -> Panes.afterLayout(root, () -> drawn(stage, model, settings)));
     }
 

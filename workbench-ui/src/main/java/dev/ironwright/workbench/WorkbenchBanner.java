@@ -13,7 +13,7 @@ import dev.ironwright.workbench.trace.DisplayedTrace;
 
 import java.util.Optional;
 
-/// The strip with the verdict, and its ways to the trace and to a mistake in the source.
+/// Builds the verdict banner, with links to the trace and to the source of a model error.
 record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
 
     BannerView view() {
@@ -38,8 +38,8 @@ record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
 
     private static String offer(Optional<DisplayedTrace> showing) {
         return switch (showing.map(DisplayedTrace::ending).orElse(DisplayedTrace.Ending.VIOLATED)) {
-            case REACHED -> "Show how goals are reached";
-            case FARTHEST -> "Show how close it comes";
+            case REACHED -> "Show the goal traces";
+            case FARTHEST -> "Show the closest trace";
             case VIOLATED, UNINDUCTIVE, NEVER, DEADLOCKED, MISTAKEN -> "Show the trace";
         };
     }

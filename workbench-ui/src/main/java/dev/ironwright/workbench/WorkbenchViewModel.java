@@ -40,10 +40,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Ties the panes together: what is opened fills the form, what is run fills the trace.
+/// The root view model. Owns each page's view model and passes loaded models and results to
+/// them.
 public final class WorkbenchViewModel {
 
-    /// The page that fills the middle of the window.
+    /// The pages of the main window.
     public enum Page {
         MODEL,
         SEARCH,
@@ -153,7 +154,6 @@ public final class WorkbenchViewModel {
         return trace;
     }
 
-    /// What is drawn of the trace beside its sequence diagram.
     public ExecutionDiagrams diagrams() {
         return diagrams;
     }
@@ -166,12 +166,10 @@ public final class WorkbenchViewModel {
         return claims;
     }
 
-    /// The servers that are generated from what is open.
     public ClusterViewModel cluster() {
         return cluster;
     }
 
-    /// Checks claims of what is open.
     public ClaimActions claiming() {
         return claiming;
     }
@@ -196,37 +194,32 @@ public final class WorkbenchViewModel {
         return title;
     }
 
-    /// Why Run can do nothing now, in words; empty when it can.
+    /// Why Run is disabled, or an empty string.
     public StringBinding hindrance() {
         return hindrance;
     }
 
-    /// What is to be said of what the page shows, when that is not how the last run ended.
+    /// A page-specific banner that overrides the last search's verdict.
     public ObjectBinding<Optional<Banner>> situation() {
         return situation;
     }
 
-    /// True when Run can do something.
     public BooleanBinding runnable() {
         return hindrance.isEmpty();
     }
 
-    /// What waits for an answer.
     public QuestionsViewModel questions() {
         return questions;
     }
 
-    /// Copies, and what is asked before text is given up.
     public Saving saving() {
         return saving;
     }
 
-    /// Saves traces, and opens stored ones.
     public TraceFiles traceFiles() {
         return traceFiles;
     }
 
-    /// Saves what is drawn.
     public DrawingFiles drawings() {
         return drawings;
     }
@@ -244,13 +237,12 @@ public final class WorkbenchViewModel {
         });
     }
 
-    /// As above, whatever was not saved.
+    /// Opens a model without prompting about unsaved edits.
     void show(String spec) {
         prepare(spec);
         source.open(spec);
     }
 
-    /// Opens a model with text that was lost.
     void recover(Unsaved lost, Runnable then) {
         prepare(lost.spec());
         source.recover(lost, then);
@@ -275,17 +267,15 @@ public final class WorkbenchViewModel {
         runs.run();
     }
 
-    /// Starts what is searched, estimated or walked.
     public RunActions starting() {
         return runs;
     }
 
-    /// Estimates and random walks.
     public Samples samples() {
         return samples;
     }
 
-    /// Lets the user look for the bug of a model by hand, without any search, or ends that.
+    /// Starts or ends a manual bug hunt, during which searches are disabled.
     public void hunt(boolean on) {
         explore.huntingProperty().set(on);
         if (on) {
@@ -295,12 +285,11 @@ public final class WorkbenchViewModel {
         }
     }
 
-    /// Explores what is open by hand.
     public ManualExploration manualExploration() {
         return manualExploration;
     }
 
-    /// Does this with what is open, within the bounds of the form.
+    /// Instantiates the model with the form's bounds and passes it to `then`.
     private void with(Loaded model, Consumer<Subject> then) {
         try {
             then.accept(
@@ -315,7 +304,7 @@ public final class WorkbenchViewModel {
             source.blame(model, e.mistake());
             notices.fault(e);
         } catch (IllegalArgumentException e) {
-            // Bounds that the model itself refuses; the form is beside the button.
+            // The model rejected the bounds.
             notices.tell(String.valueOf(e.getMessage()));
         }
     }
@@ -361,7 +350,6 @@ public final class WorkbenchViewModel {
         }
     }
 
-    /// Why what is open cannot be explored; empty when it can.
     String unready() {
         return readiness.unready();
     }

@@ -1,6 +1,6 @@
-/// The desktop window. Start at [WorkbenchApp]; [Workbench] puts the panes together.
-///
-/// A package per thing the user sees, each with views and view-models; view-models hold no nodes.
+/// The JavaFX desktop workbench. [WorkbenchApp] is the entry point, and [Workbench] is the root
+/// view. Each feature has a subpackage of views and view models; view models hold no JavaFX
+/// nodes.
 @NullMarked
 package dev.ironwright.workbench;
 

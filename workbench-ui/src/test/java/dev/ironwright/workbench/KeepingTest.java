@@ -49,7 +49,7 @@ class KeepingTest {
         window.form().options().maxStatesProperty().set("1");
         window.start();
         assertEquals(288, report().census().distinct(), "nothing was run");
-        assertTrue(notices.notices().toString().contains("keeps another search"));
+        assertTrue(notices.notices().toString().contains("checkpoint of a different search"));
         assertEquals(
                 List.of("two-phase-commit"),
                 CheckpointFolder.read(folder.resolve("kept")).request());
@@ -61,14 +61,14 @@ class KeepingTest {
         keepIn(folder);
         window.start();
         assertEquals("Dear diary", Files.readString(folder.resolve("journal")));
-        assertTrue(notices.notices().toString().contains("holds no saved search"));
+        assertTrue(notices.notices().toString().contains("would overwrite the unrelated file"));
     }
 
     @Test
     void whatIsKeptIsNotReduced(@TempDir Path folder) {
         keepIn(folder.resolve("kept"));
         window.form().options().searching().partialOrderProperty().set(Plan.PartialOrder.ON);
-        assertTrue(window.form().problem().get().startsWith("keep in:"));
+        assertTrue(window.form().problem().get().startsWith("checkpoint:"));
     }
 
     @Test

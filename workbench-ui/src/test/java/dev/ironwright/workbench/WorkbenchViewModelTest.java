@@ -106,7 +106,7 @@ class WorkbenchViewModelTest {
         assertFalse(names.contains("MutualExclusion"), names::toString);
         settle();
         choices.forEach(choice -> choice.chosen().set(false));
-        assertEquals("claims: choose one at least", window.hindrance().get());
+        assertEquals("Select at least one claim.", window.hindrance().get());
         window.form().reset();
         assertEquals("./ironwright check lock", window.form().command().get());
     }

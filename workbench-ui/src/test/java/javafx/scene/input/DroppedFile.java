@@ -9,8 +9,8 @@ import java.io.File;
 import java.util.List;
 import java.util.Map;
 
-/// A file that somebody drags out of another program, which no robot can do. JavaFX makes what is
-/// dragged in this package alone.
+/// Simulates dropping a file from another application, which the JavaFX robot cannot do. It is
+/// in this package because the [Dragboard] constructor is package-private.
 public final class DroppedFile {
 
     private DroppedFile() {}

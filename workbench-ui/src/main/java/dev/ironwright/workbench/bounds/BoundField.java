@@ -10,10 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// One bound in the form: its text, and what is wrong with it.
+/// The editable value of one model bound, such as the number of hosts, with its validation
+/// error.
 public final class BoundField {
 
-    /// How a value is put in.
+    /// The input control used to edit a bound.
     public enum Kind {
         CHECK,
         CHOICE,
@@ -59,18 +60,18 @@ public final class BoundField {
         return text;
     }
 
-    /// What is wrong with the value, in words; empty when nothing is.
+    /// The validation error, or an empty string.
     public ObservableValue<String> problem() {
         return problem;
     }
 
-    /// What may be put in, in words; empty when anything may.
+    /// Describes the allowed values, or returns an empty string if unrestricted.
     public String hint() {
         var number = bound.element() != String.class && kind() != Kind.CHECK;
         var limited = bound.min() > Integer.MIN_VALUE || bound.max() < Integer.MAX_VALUE;
         var range = number && limited && !bound.element().isEnum() ? bound.range() : "";
         if (bound.list() && bound.element() == String.class) {
-            return "a list such as a,b; \\, is a comma";
+            return "a list such as a,b; escape commas as \\,";
         }
         if (bound.list()) {
             return range.isEmpty() ? "a list such as 3,1,2" : "a list of " + range;
@@ -85,7 +86,6 @@ public final class BoundField {
                 .toList();
     }
 
-    /// The bound as the model declares it.
     public Bound bound() {
         return bound;
     }
@@ -100,7 +100,6 @@ public final class BoundField {
         return text.get().strip().equals(initial);
     }
 
-    /// What the source says about it; may be empty.
     public String doc() {
         return doc;
     }
@@ -137,12 +136,12 @@ public final class BoundField {
 
     private String inWords() {
         return switch (kind()) {
-            case CHECK -> "true or false";
-            case CHOICE -> "one of " + String.join(", ", choices());
+            case CHECK -> "must be true or false";
+            case CHOICE -> "must be one of " + String.join(", ", choices());
             case NUMBER ->
                     hint().isEmpty()
-                            ? "a whole number"
-                            : "a whole number from " + bound.range().replace("..", " to ");
+                            ? "must be an integer"
+                            : "must be an integer from " + bound.range().replace("..", " to ");
             case TEXT -> hint();
         };
     }

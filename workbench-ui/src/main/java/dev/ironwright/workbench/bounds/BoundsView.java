@@ -18,7 +18,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// The form at the right of the source: bounds, options, Run, and the command that does the same.
+/// The search form: bounds, claims, options, the Run button and the equivalent command line.
 public final class BoundsView extends VBox {
 
     private final VBox fields = new VBox();
@@ -30,8 +30,8 @@ public final class BoundsView extends VBox {
                 new EmptyPane(
                         Feather.SLIDERS,
                         "No bounds yet",
-                        "They say how far a model is explored, and are here when one is open and"
-                                + " compiles.");
+                        "Open a model that compiles to set its bounds, such as the"
+                                + " number of hosts.");
         var scroll = new ScrollPane();
         scroll.setFitToWidth(true);
         scroll.getStyleClass().add("form-scroll");
@@ -62,7 +62,7 @@ public final class BoundsView extends VBox {
         var reset =
                 Buttons.icon(
                         Feather.ROTATE_CCW,
-                        "Reset bounds, claims and options to what the model says",
+                        "Reset bounds, claims and options to their defaults",
                         model::reset);
         var head = new HBox(Panes.heading("Bounds"), Panes.spacer(), reset);
         head.setAlignment(Pos.CENTER_LEFT);
@@ -80,9 +80,12 @@ public final class BoundsView extends VBox {
         why.getStyleClass().add("hindrance");
         why.textProperty().bind(hindrance);
         hindrance.subscribe(text -> Panes.show(why, !text.isEmpty()));
-        var twin = new VBox(4, Panes.heading("The same on the command line"));
+        var twin = new VBox(4, Panes.heading("Equivalent command"));
         twin.getChildren()
-                .add(CopyField.block(command, "Does the same as Run, from the project's folder."));
+                .add(
+                        CopyField.block(
+                                command,
+                                "Runs the same check in a terminal, from the project folder."));
         command.subscribe(text -> Panes.show(twin, !text.isEmpty()));
         var foot = new VBox();
         Panes.addWhenShown(foot, why, run, twin);

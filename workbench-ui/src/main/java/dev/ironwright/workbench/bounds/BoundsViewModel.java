@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The bounds of the model that is open, as a form.
+/// Holds and validates the values entered for the open model's bounds.
 public final class BoundsViewModel {
 
     private final ReadOnlyObjectWrapper<List<BoundField>> fields =
@@ -70,7 +70,6 @@ public final class BoundsViewModel {
         judge();
     }
 
-    /// Shows no bounds.
     public void clear() {
         type = Optional.empty();
         fields.set(List.of());
@@ -81,12 +80,12 @@ public final class BoundsViewModel {
         fields.get().forEach(BoundField::reset);
     }
 
-    /// What is set otherwise than the model declares, in the order of the form.
+    /// The values that differ from the model's defaults, in form order.
     public ReadOnlyObjectProperty<Map<String, String>> settingsProperty() {
         return settings.getReadOnlyProperty();
     }
 
-    /// What has to be said on the command line, where a variant brings its own settings along.
+    /// The values that a command line must set, given the variant's own defaults.
     public ReadOnlyObjectProperty<Map<String, String>> wordsProperty() {
         return words.getReadOnlyProperty();
     }
@@ -121,7 +120,7 @@ public final class BoundsViewModel {
                         .orElseGet(() -> rejection(type.get())));
     }
 
-    /// What the record of bounds itself has against the values.
+    /// Returns the error thrown by the bounds record's constructor, if any.
     private String rejection(BoundsType bounds) {
         try {
             bounds.read(settings.get());

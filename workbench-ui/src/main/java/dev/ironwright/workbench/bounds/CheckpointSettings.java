@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Keeps a search in a folder, and resumes the one that is kept there when it is the same.
+/// Adds checkpointing to a search plan, resuming an existing checkpoint if its options match.
 final class CheckpointSettings {
 
     private static final Duration EVERY = Duration.ofMinutes(5);
@@ -39,7 +39,8 @@ final class CheckpointSettings {
             var foreign = WRITTEN.stream().map(folder::resolve).filter(Files::exists).findFirst();
             if (foreign.isPresent()) {
                 throw new IllegalArgumentException(
-                        "The folder holds no saved search, but a file that one would replace: file=%s. Choose another folder."
+                        ("A checkpoint would overwrite the unrelated file %s. Choose"
+                                        + " another folder.")
                                 .formatted(foreign.get()));
             }
             return Origin.ANEW;
@@ -47,7 +48,8 @@ final class CheckpointSettings {
         var request = request(folder);
         if (!new SavedRequest(request).matches(new SavedRequest(words))) {
             throw new IllegalArgumentException(
-                    "The folder keeps another search: folder=%s kept=%s. Choose another folder, or %s resume %s"
+                    ("The folder %s contains a checkpoint of a different search (%s)."
+                                    + " Choose another folder, or run %s resume %s")
                             .formatted(folder, String.join(" ", request), Program.COMMAND, folder));
         }
         return Origin.SAVED;

@@ -16,7 +16,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// The claims of the model, folded up until somebody wants to choose among them.
+/// A collapsible list of check boxes for selecting the claims to check.
 final class ClaimsView extends VBox {
 
     private final ClaimsViewModel model;
@@ -30,8 +30,8 @@ final class ClaimsView extends VBox {
         count.getStyleClass().add("form-hint");
         var fold = new ToggleButton("", Icons.of(Feather.CHEVRON_DOWN));
         fold.getStyleClass().add("fold");
-        Buttons.explain(fold, "Choose the claims that the next run looks at");
-        fold.setAccessibleText("Choose the claims that the next run looks at");
+        Buttons.explain(fold, "Select the claims to check");
+        fold.setAccessibleText("Select the claims to check");
         fold.setId("fold-claims");
         var head = new HBox(8, Panes.heading("Claims"), count, Panes.spacer(), fold);
         head.setAlignment(Pos.CENTER_LEFT);

@@ -12,12 +12,12 @@ import javafx.beans.property.SimpleBooleanProperty;
 import java.util.List;
 import java.util.Set;
 
-/// Which of the model's claims a run looks at.
+/// Tracks which of the model's claims are selected for the next search.
 public final class ClaimsViewModel {
 
-    /// A claim that may be left out. Constraints and final states shape the model and always stay.
+    /// A claim that the user can deselect. Constraints and final-state predicates always apply.
     ///
-    /// @param doc what the source says about it; may be empty
+    /// @param doc the claim's doc comment, or empty
     public record Choice(String name, String kind, String doc, BooleanProperty chosen) {}
 
     private final ReadOnlyObjectWrapper<List<Choice>> choices =
@@ -88,6 +88,6 @@ public final class ClaimsViewModel {
         var chosen = names(true);
         only.set(chosen.size() == choices.get().size() ? List.of() : chosen);
         problem.set(
-                chosen.isEmpty() && !choices.get().isEmpty() ? "claims: choose one at least" : "");
+                chosen.isEmpty() && !choices.get().isEmpty() ? "Select at least one claim." : "");
     }
 }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Reads doc comments.
+/// Extracts parameter descriptions from doc comments.
 public final class Docs {
 
     private static final Pattern PARAMETER =

@@ -21,7 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Locale;
 
-/// One bound in the form: its name, something to put a value in, and what is wrong with it.
+/// The form row for one model bound: a label, an input control and a validation message.
 final class FieldView extends VBox {
 
     private static final double INPUT = 132;
@@ -106,8 +106,8 @@ final class FieldView extends VBox {
             }
         });
         input.setPrefWidth(INPUT - 56);
-        var less = Buttons.icon(Feather.MINUS, "One less (Down)", () -> field.step(-1));
-        var more = Buttons.icon(Feather.PLUS, "One more (Up)", () -> field.step(1));
+        var less = Buttons.icon(Feather.MINUS, "Decrease (Down)", () -> field.step(-1));
+        var more = Buttons.icon(Feather.PLUS, "Increase (Up)", () -> field.step(1));
         less.setFocusTraversable(false);
         more.setFocusTraversable(false);
         var line = new HBox(less, input, more);

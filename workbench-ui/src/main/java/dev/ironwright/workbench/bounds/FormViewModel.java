@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The form at the right of the source: what of the model is explored, and how.
+/// The state of the search form. Builds model instances and command lines from its bounds,
+/// claims and options.
 public final class FormViewModel {
 
     private final BoundsViewModel bounds = new BoundsViewModel();
@@ -39,7 +40,7 @@ public final class FormViewModel {
     private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
     private boolean filled;
 
-    /// What the user put in for a model.
+    /// The bounds and deselected claims that are restored when a model is reopened.
     private record Input(Map<String, String> bounds, Set<String> without) {}
 
     /// @param spec what names the open model on the command line; empty when none is open
@@ -203,9 +204,9 @@ public final class FormViewModel {
         if (options.searching().symmetryProperty().get() == Plan.Symmetry.ON
                 && instance.setup().symmetries().isEmpty()) {
             throw new IllegalArgumentException(
-                    "The model declares nothing interchangeable: model=%s symmetry=on. Choose auto,"
+                    "The model %s declares no symmetry. Set Symmetry to auto,"
                                     .formatted(model.name())
-                            + " or add .symmetric(…) to its setup where it is true.");
+                            + " or declare interchangeable hosts with .symmetric(…).");
         }
         return instance;
     }

@@ -22,42 +22,45 @@ import javafx.scene.layout.VBox;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/// The options of a run, below the bounds.
+/// The form controls for search options, such as limits and reductions.
 final class OptionsView extends VBox {
 
     private static final double INPUT = 132;
     private static final double NETWORK = 172;
-    private static final String OWN = "the protocol's own";
+    private static final String OWN = "model default";
 
     OptionsView(OptionsViewModel model) {
         getStyleClass().add("form-fields");
         var deadlock = new CheckBox("Report deadlocks");
         Buttons.explain(
                 deadlock,
-                "A state where no action is enabled, and that the protocol does not call"
-                        + " final, is an error.");
+                "Reports an error if no action is enabled in a state that is not"
+                        + " declared final.");
         deadlock.selectedProperty().bindBidirectional(model.deadlockProperty());
         getChildren()
                 .addAll(
                         Panes.heading("Options"),
-                        row("Network", network(model), "How packets travel in this run."),
+                        row(
+                                "Network",
+                                network(model),
+                                "Whether packets can be reordered, lost or duplicated."),
                         deadlock,
                         row(
                                 "Workers",
                                 text(model.workersProperty(), "", "workers"),
-                                "Threads that search."),
+                                "Number of search threads."),
                         row(
-                                "Maximal depth",
+                                "Max depth",
                                 text(model.maxDepthProperty(), "all", "max-depth"),
-                                "Levels to explore; the initial states are level 1."),
+                                "Stops at this depth. Initial states have depth 1."),
                         row(
-                                "Maximal states",
+                                "Max states",
                                 text(model.maxStatesProperty(), "all", "max-states"),
-                                "Distinct states after which to stop."),
+                                "Stops after this many distinct states."),
                         row(
-                                "Maximal time",
+                                "Max time",
                                 text(model.maxTimeProperty(), "none", "max-time"),
-                                "Such as 60s, 5m or 1h."));
+                                "Time limit, such as 60s, 5m or 1h."));
         searching(model.searching());
         getChildren().add(FieldView.problem(model.problem()));
     }
@@ -72,7 +75,7 @@ final class OptionsView extends VBox {
                                         model.orderProperty(),
                                         Order.values(),
                                         Order::label),
-                                "Which of the states found come next."),
+                                "The order in which states are expanded."),
                         row(
                                 "Symmetry",
                                 choice(
@@ -80,9 +83,9 @@ final class OptionsView extends VBox {
                                         model.symmetryProperty(),
                                         Plan.Symmetry.values(),
                                         SearchingViewModel::label),
-                                "Symmetry reduction: counts states as one that differ only by"
-                                    + " swapping interchangeable hosts or values. Auto: once there"
-                                    + " are many."),
+                                "Symmetry reduction merges states that differ only by"
+                                        + " a permutation of interchangeable hosts or values."
+                                        + " Auto enables it for large searches."),
                         row(
                                 "Partial order",
                                 choice(
@@ -90,18 +93,18 @@ final class OptionsView extends VBox {
                                         model.partialOrderProperty(),
                                         Plan.PartialOrder.values(),
                                         SearchingViewModel::label),
-                                "Partial-order reduction: leaves out redundant orders of steps."
-                                        + " Auto: once there are many states."),
+                                "Partial-order reduction skips redundant"
+                                        + " interleavings. Auto enables it for large searches."),
                         row(
                                 "Memory",
-                                text(model.memoryProperty(), "most of it", "memory"),
-                                "Such as 512m or 4g: the search stops before it takes more."),
+                                text(model.memoryProperty(), "auto", "memory"),
+                                "Memory limit for the search, such as 512m or 4g."),
                         row(
-                                "Keep in",
+                                "Checkpoint",
                                 text(model.folderProperty(), "no folder", "checkpoint"),
-                                "A folder where Run saves the search every five minutes and at its"
-                                        + " end. With the same folder and options, Run goes on"
-                                        + " where it left off; so does "
+                                "Saves the search to this folder every five minutes"
+                                        + " and when it ends. To continue, run again with the"
+                                        + " same folder and options, or use "
                                         + Program.COMMAND
                                         + " resume."),
                         exact(model),
@@ -117,7 +120,7 @@ final class OptionsView extends VBox {
     }
 
     private static CheckBox exact(SearchingViewModel model) {
-        var exact = new CheckBox("Tell states apart exactly");
+        var exact = new CheckBox("Compare states exactly");
         exact.setId("exact");
         Buttons.explain(
                 exact,

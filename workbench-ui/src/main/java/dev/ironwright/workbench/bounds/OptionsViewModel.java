@@ -21,20 +21,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// How to run: the network, whether a deadlock is an error, workers and limits.
+/// Holds and validates the search options: network type, deadlock detection, workers and
+/// limits.
 public final class OptionsViewModel {
 
-    /// What the fields of the form are called.
+    /// Maps command-line options to form labels.
     private static final ImmutableMap<String, String> FIELDS =
             ImmutableMap.of(
                     "--workers",
                     "workers",
                     "--max-depth",
-                    "maximal depth",
+                    "max depth",
                     "--max-states",
-                    "maximal states",
+                    "max states",
                     "--max-time",
-                    "maximal time",
+                    "max time",
                     "--memory",
                     "memory",
                     "--symmetry",
@@ -44,7 +45,7 @@ public final class OptionsViewModel {
                     SearchOptions.NO_OPTIMIZATIONS,
                     "disable optimizations",
                     SearchOptions.CHECKPOINT,
-                    "keep in");
+                    "checkpoint");
 
     private final SearchingViewModel searching = new SearchingViewModel();
     private final ObjectProperty<Optional<Network>> network =
@@ -67,7 +68,6 @@ public final class OptionsViewModel {
                     searching.flags());
     private final StringBinding problem = Bindings.createStringBinding(this::judge, flags);
 
-    /// How states are searched.
     public SearchingViewModel searching() {
         return searching;
     }
@@ -129,15 +129,16 @@ public final class OptionsViewModel {
 
     private String judge() {
         try {
-            // Asked, and not only depended on: what nobody asks does not tell that it has changed.
+            // Read the binding: JavaFX invalidates it again only after it has been read.
             SearchOptions.of(flags.get()).plan();
             return "";
         } catch (OptionException e) {
-            return "%s: %s".formatted(FIELDS.getOrDefault(e.option(), e.option()), e.reason());
+            // Only conflicts carry advice. Otherwise the reason describes the valid values.
+            var reason = e.advice().isPresent() ? e.reason() : "must be " + e.reason();
+            return FIELDS.getOrDefault(e.option(), e.option()) + ": " + reason;
         }
     }
 
-    /// What the form says, as the command line says it.
     SearchOptions search() {
         var given = new LinkedHashMap<>(searching.flags().get());
         network.get().ifPresent(kind -> given.put("--network", kind.label()));

@@ -1,4 +1,4 @@
-/// How far to explore: a model's bounds as a form, and the options of a run.
+/// The form for a model's bounds, the claims to check and the search options.
 @NullMarked
 package dev.ironwright.workbench.bounds;
 

@@ -14,7 +14,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Searches in the background, one search at a time.
+/// Runs the Claims page's searches in the background, one at a time.
 final class ClaimSearch {
 
     private final Services.Check check;

@@ -22,7 +22,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// The page of the claims: the list at the left, why one is as it is at the right.
+/// The Claims page: a table of results and an explanation of the selected result.
 public final class ClaimsPage extends StackPane {
 
     private final ClaimsPageViewModel model;
@@ -43,8 +43,8 @@ public final class ClaimsPage extends StackPane {
                 new EmptyPane(
                         Feather.CHECK_SQUARE,
                         "No claims to check",
-                        "What the open model claims is listed here: invariants, refinements, goals"
-                                + " and what must happen sooner or later.");
+                        "Open a model to list its invariants, refinements, goals and"
+                                + " liveness properties.");
         var left = new VBox(head(buttons), progress(), remark(), table);
         VBox.setVgrow(table, Priority.ALWAYS);
         left.setMinWidth(420);

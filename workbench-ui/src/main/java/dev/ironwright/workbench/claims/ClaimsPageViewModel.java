@@ -5,6 +5,7 @@ import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
@@ -26,9 +27,8 @@ import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// All claims of the model with what came of each. Checks them in one search, and then
-/// those alone
-/// that it left open because something else ended it.
+/// Tracks the result of each claim. Checks claims together in one search, then individually if
+/// a violation ended that search before they were decided.
 public final class ClaimsPageViewModel {
 
     private final Threads threads;
@@ -47,9 +47,9 @@ public final class ClaimsPageViewModel {
             Bindings.createBooleanBinding(() -> task.get().isPresent(), task);
     private final Queue<Task> waiting = new ArrayDeque<>();
     private Optional<Loaded> shown = Optional.empty();
-    private int asked;
+    private final BackgroundJob<Void> job;
 
-    /// Claims that are to be checked in one search.
+    /// A set of claims to check in one search.
     public record Task(List<String> claims, Subject subject) {
 
         public Task {
@@ -63,6 +63,7 @@ public final class ClaimsPageViewModel {
 
     public ClaimsPageViewModel(Services services, Threads threads) {
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
         search = new ClaimSearch(services.check(), threads);
         induction = new InductionViewModel(threads);
         doing = Bindings.createStringBinding(this::words, task, search.progressProperty());
@@ -89,7 +90,7 @@ public final class ClaimsPageViewModel {
         return doing;
     }
 
-    /// What to beware of when reading the list; may be empty.
+    /// A warning that the results are outdated, or an empty string.
     public ReadOnlyStringProperty remarkProperty() {
         return remark.getReadOnlyProperty();
     }
@@ -99,7 +100,6 @@ public final class ClaimsPageViewModel {
         return working;
     }
 
-    /// The same claims, as invariants that may be inductive.
     public InductionViewModel induction() {
         return induction;
     }
@@ -108,7 +108,6 @@ public final class ClaimsPageViewModel {
         return row.finding().outcome().bad();
     }
 
-    /// The row of the selected claim.
     public Optional<ClaimRow> selectedRow() {
         return selected.get().flatMap(this::row);
     }
@@ -141,7 +140,6 @@ public final class ClaimsPageViewModel {
                 false);
     }
 
-    /// Forgets everything.
     public void clear() {
         cancel();
         shown = Optional.empty();
@@ -154,11 +152,11 @@ public final class ClaimsPageViewModel {
     /// Notes that bounds, options or text are no longer those of what is listed.
     public void outdate() {
         if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
-            remark.set("Checked before your last changes: check again to know what is true now.");
+            remark.set("These results predate your last changes. Check the claims again.");
         }
     }
 
-    /// Takes over what a run says of all claims.
+    /// Updates all claims from a completed search.
     public void learn(Subject subject, LivenessReport found) {
         if (shown.filter(subject.model()::equals).isPresent()) {
             remark.set("");
@@ -225,7 +223,7 @@ public final class ClaimsPageViewModel {
     }
 
     private void broke(Task done, Throwable thrown) {
-        var detail = "The workbench broke down: " + thrown;
+        var detail = "An internal error ended the check. See the notice above for details.";
         put(done, _ -> new Finding(Outcome.UNKNOWN, detail, 0, Optional.empty()));
         waiting.clear();
         threads.failed().accept(thrown);
@@ -249,15 +247,8 @@ public final class ClaimsPageViewModel {
 
     private void explain() {
         why.set(List.of());
-        int number = ++asked;
+        job.drop();
         selectedRow()
-                .ifPresent(row ->
-                        threads.ask(
-                                () -> row.finding().explain(row.name()),
-                                reasons -> {
-                                    if (number == asked) {
-                                        why.set(reasons);
-                                    }
-                                }));
+                .ifPresent(row -> job.start(() -> row.finding().explain(row.name()), why::set));
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The list of claims with what came of each.
+/// A table of the model's claims and their verdicts.
 final class ClaimsTable extends TableView<ClaimRow> {
 
     private boolean filling;
@@ -39,9 +39,10 @@ final class ClaimsTable extends TableView<ClaimRow> {
                                 verdict,
                                 numbers(
                                         "Tuples",
-                                        "How many tuples it was asked of",
+                                        "Number of argument tuples for which the claim"
+                                                + " was evaluated",
                                         ClaimRow::tuples),
-                                numbers("Time", "How long its search took", ClaimRow::time)));
+                                numbers("Time", "Duration of the search", ClaimRow::time)));
         model.rowsProperty().subscribe(rows -> fill(rows, model));
         model.selectedProperty().subscribe(this::follow);
         getSelectionModel()

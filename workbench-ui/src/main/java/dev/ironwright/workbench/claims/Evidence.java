@@ -9,22 +9,21 @@ import dev.ironwright.workbench.run.Subject;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A search that a claim was asked in.
+/// The search result on which a claim's verdict is based.
 ///
-/// @param time how long it took, deciding what behaviours do included
+/// @param time the duration of the search, including liveness checking
 public record Evidence(Subject subject, LivenessReport found, Duration time) {
 
     Verdict verdict() {
         return found.report().verdict();
     }
 
-    /// True when every state was explored without a fault, whatever cut the search then: only after
-    /// that are claims about behaviours decided.
+    /// Returns whether the safety search completed, which liveness checking requires.
     boolean exploredAll() {
         return verdict() instanceof Verdict.Holds || !found.claims().isEmpty();
     }
 
-    /// How many claims were asked at once.
+    /// Returns the number of claims checked in this search.
     long together() {
         var model = subject.instance().model();
         return model.claims().stream()
@@ -32,12 +31,12 @@ public record Evidence(Subject subject, LivenessReport found, Duration time) {
                 .count();
     }
 
-    /// What came of a claim about behaviours, if it was decided.
+    /// Returns the result of a liveness claim, if it was checked.
     public Optional<ClaimResult> decided(String claim) {
         return found.claims().stream().filter(it -> it.claim().equals(claim)).findFirst();
     }
 
-    /// True when the claim is asked within these bounds.
+    /// Returns whether the claim applies within the bounds.
     public boolean asks(String claim) {
         return subject.instance().model().claim(claim).isPresent();
     }

@@ -16,21 +16,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The status of a claim with its evidence.
+/// The result of checking one claim.
 ///
-/// @param detail a sentence on the outcome; may be empty
-/// @param tuples how many it was asked of
-/// @param evidence the search that says so; empty when there was none
+/// @param detail a sentence that explains the outcome, or empty
+/// @param tuples the number of argument tuples evaluated
+/// @param evidence the search that produced the result, if any
 public record Finding(Outcome outcome, String detail, long tuples, Optional<Evidence> evidence) {
 
     /// Before any search.
     public static final Finding NONE =
-            new Finding(Outcome.NOT_ASKED, "It was not checked yet.", 0, Optional.empty());
+            new Finding(
+                    Outcome.NOT_ASKED, "This claim has not been checked yet.", 0, Optional.empty());
 
     /// Where the bounds leave it out.
     static final Finding LEFT_OUT =
             new Finding(
-                    Outcome.NOT_ASKED, "It is not asked within these bounds.", 0, Optional.empty());
+                    Outcome.NOT_ASKED,
+                    "This claim does not apply within these bounds.",
+                    0,
+                    Optional.empty());
 
     /// What a search says of this claim, and no more than that.
     public static Finding of(String claim, Evidence evidence) {
@@ -116,14 +120,18 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
                         .findFirst()
                         .orElse(new ClaimCoverage(claim, 0));
         if (report.goals().containsKey(claim)) {
-            return of(Outcome.REACHED, "Some behaviour reaches it.", coverage, evidence);
+            return of(Outcome.REACHED, "This goal is reachable.", coverage, evidence);
         }
         return switch (report.verdict()) {
             case Verdict.Violated(var name, var _, var _, var _)
                     when name.equals(claim) || evidence.found().broken().contains(claim) ->
-                    of(Outcome.VIOLATED, "It is false at the end of a trace.", coverage, evidence);
+                    of(Outcome.VIOLATED, "The search found a counterexample.", coverage, evidence);
             case Verdict.Unreached(var goals) when goals.contains(claim) ->
-                    of(Outcome.NOT_REACHED, "No state meets it.", coverage, evidence);
+                    of(
+                            Outcome.NOT_REACHED,
+                            "No reachable state satisfies this goal.",
+                            coverage,
+                            evidence);
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     evidence.exploredAll() && kind.mustBeAsked()
                             ? explored(coverage, evidence)
@@ -135,11 +143,19 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
             case Verdict.Failed(var mistake, var _) ->
                     of(Outcome.UNKNOWN, mistake.what() + ".", coverage, evidence);
             case Verdict.Violated _, Verdict.Deadlock _ ->
-                    of(Outcome.UNKNOWN, "Something else ended the search.", coverage, evidence);
+                    of(
+                            Outcome.UNKNOWN,
+                            "Undecided: another violation or a deadlock ended the search.",
+                            coverage,
+                            evidence);
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
                     kind.mustBeAsked()
                             ? explored(coverage, evidence)
-                            : of(Outcome.UNKNOWN, "It was not decided.", coverage, evidence);
+                            : of(
+                                    Outcome.UNKNOWN,
+                                    "The search did not decide this claim.",
+                                    coverage,
+                                    evidence);
         };
     }
 
@@ -147,11 +163,17 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
     private static Finding explored(ClaimCoverage coverage, Evidence evidence) {
         var idle = idle(coverage);
         if (coverage.tuples() == 0) {
-            var detail = "Nothing that it ranges over exists in the states explored.";
+            var detail =
+                    "The claim was never evaluated: no explored state has values for its"
+                            + " parameters.";
             return of(Outcome.VACUOUS, detail, coverage, evidence);
         }
         if (!idle.isEmpty() && idle.size() == coverage.premises().size()) {
-            return of(Outcome.VACUOUS, "None of its premises is ever true.", coverage, evidence);
+            return of(
+                    Outcome.VACUOUS,
+                    "None of the claim's premises is ever true.",
+                    coverage,
+                    evidence);
         }
         var constraints =
                 evidence.found().report().remarks().edge().leftOut().stream()
@@ -163,7 +185,7 @@ public record Finding(Outcome outcome, String detail, long tuples, Optional<Evid
                         : " and constraints (" + String.join(", ", constraints) + ")";
         return of(
                 Outcome.HOLDS,
-                "No state within the bounds" + within + " breaks it.",
+                "No state within the bounds" + within + " violates this claim.",
                 coverage,
                 evidence);
     }

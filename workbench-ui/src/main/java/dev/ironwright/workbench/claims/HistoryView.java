@@ -13,8 +13,8 @@ import javafx.scene.layout.GridPane;
 
 import java.util.List;
 
-/// A history that no order explains: time from left to right, a lane for each client, a bar for each
-/// operation from its invocation to its return.
+/// A timeline of a non-linearizable history, with one lane per client and one bar per
+/// operation.
 final class HistoryView extends ScrollPane {
 
     private static final double LEAST = 18;

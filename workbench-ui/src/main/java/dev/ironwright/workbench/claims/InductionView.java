@@ -30,7 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Induction: which invariants, the matrix of what keeps them, and what breaks one.
+/// The Induction tab: shows which actions preserve the selected invariants, with
+/// counterexamples.
 public final class InductionView extends ScrollPane {
 
     private static final String SHOWN = "cell-shown";
@@ -45,16 +46,23 @@ public final class InductionView extends ScrollPane {
     /// @param open shows a trace
     public InductionView(InductionViewModel model, Runnable decide, Consumer<DisplayedTrace> open) {
         this.open = open;
-        var run = Buttons.labelled(Feather.PLAY, "Decide", "Whether they are inductive", decide);
+        var run =
+                Buttons.labelled(
+                        Feather.PLAY,
+                        "Check",
+                        "Check whether the selected invariants are inductive",
+                        decide);
         run.setId("decide-induction");
         run.disableProperty().bind(model.working());
-        var cancel = Buttons.labelled(Feather.SQUARE, "Cancel", "Stop deciding", model::cancel);
+        var cancel =
+                Buttons.labelled(
+                        Feather.SQUARE, "Cancel", "Stop the induction check", model::cancel);
         cancel.setId("cancel-induction");
         cancel.disableProperty().bind(model.working().not());
         var all =
                 new VBox(
                         8,
-                        Panes.heading("Are these inductive together?"),
+                        Panes.heading("Are these invariants jointly inductive?"),
                         choices,
                         new HBox(8, run, cancel),
                         answer,
@@ -70,7 +78,7 @@ public final class InductionView extends ScrollPane {
     private void offer(List<Conjunct> conjuncts) {
         choices.getChildren().setAll(conjuncts.stream().map(InductionView::box).toList());
         if (conjuncts.isEmpty()) {
-            choices.getChildren().add(text("The model has no invariants about states.", "quiet"));
+            choices.getChildren().add(text("The model has no state invariants.", "quiet"));
         }
     }
 
@@ -88,8 +96,9 @@ public final class InductionView extends ScrollPane {
                     answer.getChildren()
                             .setAll(
                                     text(
-                                            "Asks of every type-correct state, reached or not,"
-                                                    + " whether a step keeps what is chosen.",
+                                            "Checks that every step preserves the selected"
+                                                    + " invariants from any type-correct state,"
+                                                    + " including unreachable ones.",
                                             "quiet"));
             case State.Working(var what) -> answer.getChildren().setAll(text(what, "quiet"));
             case State.Refused(var why) -> answer.getChildren().setAll(text(why, "why-text"));

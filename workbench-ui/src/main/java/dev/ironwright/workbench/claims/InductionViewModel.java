@@ -20,7 +20,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks whether chosen invariants are inductive together.
+/// Checks in the background whether the selected invariants are jointly inductive.
 public final class InductionViewModel {
 
     private final Threads threads;
@@ -32,26 +32,22 @@ public final class InductionViewModel {
     private final BooleanBinding working =
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Working, state);
 
-    /// An invariant that may be part of the conjunction.
+    /// An invariant that the user can include in the induction check.
     public record Conjunct(String name, BooleanProperty chosen) {}
 
-    /// How far it is.
+    /// The status of the induction check.
     public sealed interface State {
 
-        /// Nothing was asked.
+        /// No check has been started.
         record Idle() implements State {}
 
-        /// It is being decided.
-        ///
-        /// @param what what is being asked now
+        /// The check is running; `what` describes its progress.
         record Working(String what) implements State {}
 
-        /// It was decided, as far as the limits allow.
-        ///
-        /// @param subject what it was asked of, with the command line that asks the same
+        /// The check finished or reached a limit.
         record Done(Subject subject, InductionReport report) implements State {}
 
-        /// It cannot be asked.
+        /// The check could not run, for the given reason.
         record Refused(String why) implements State {}
     }
 
@@ -108,7 +104,7 @@ public final class InductionViewModel {
             return;
         }
         if (chosen().isEmpty()) {
-            state.set(new State.Refused("Choose one invariant at least."));
+            state.set(new State.Refused("Select at least one invariant."));
             return;
         }
         var question = question(subject);

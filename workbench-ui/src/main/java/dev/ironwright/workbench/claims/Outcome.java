@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.claims;
 
-/// The status of a claim. Having stopped early is never a yes.
+/// The verdict on one claim. An incomplete search never yields [#HOLDS].
 public enum Outcome {
     HOLDS("holds"),
     REACHED("reached"),
@@ -9,7 +9,7 @@ public enum Outcome {
     NOT_REACHED("not reached"),
     VACUOUS("vacuous"),
     UNKNOWN("unknown"),
-    NOT_ASKED("not asked");
+    NOT_ASKED("not checked");
 
     private final String word;
 

@@ -11,27 +11,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A line of the pane that says why.
+/// One styled line of a report displayed in the window.
 ///
-/// @param trace what the line is about, to be opened
-/// @param figure a table or timeline that is drawn instead of the text
+/// @param trace a related trace that the user can open
+/// @param figure a table or timeline drawn instead of the text
 public record Reason(
         Style style, String text, Optional<DisplayedTrace> trace, Optional<Block> figure) {
 
-    /// How a line looks.
+    /// The visual style of a report line.
     public enum Style {
         HEADING,
         TEXT,
         GOOD,
         BAD,
-        /// To beware of.
         CAUTION,
         QUIET,
-        /// Values and code, in letters of one width.
+        /// Monospaced text.
         CODE
     }
 
-    /// A line.
     public static Reason of(Style style, String text) {
         return new Reason(style, text, Optional.empty(), Optional.empty());
     }

@@ -21,7 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// A line that says why, with a button to its trace when it has one.
+/// Renders one report line, with a button that opens its trace if it has one.
 public final class ReasonView extends HBox {
 
     private static final int UNWRAPPED_CELL = 24;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Why the selected claim is as it is.
+/// Displays the explanation of the selected claim's verdict.
 final class WhyView extends ScrollPane {
 
     private final VBox lines = new VBox();

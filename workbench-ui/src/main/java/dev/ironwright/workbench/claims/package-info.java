@@ -1,4 +1,4 @@
-/// The claims of the model: what came of each, and why.
+/// The Claims page, which checks a model's properties and explains each verdict.
 @NullMarked
 package dev.ironwright.workbench.claims;
 

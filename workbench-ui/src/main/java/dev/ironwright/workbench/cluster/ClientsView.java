@@ -20,7 +20,8 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// What clients ask the servers, once by hand or all the time, and what they hear.
+/// Controls for sending single requests or continuous load to the cluster, with responses and
+/// latency.
 final class ClientsView extends VBox {
 
     private static final List<Integer> CLIENTS = List.of(0, 1, 4, 16, 64, 256);
@@ -29,11 +30,12 @@ final class ClientsView extends VBox {
         getStyleClass().add("clients");
         var request = new TextField();
         request.setId("request");
-        request.setPromptText("What to ask");
+        request.setPromptText("Request");
         request.textProperty().bindBidirectional(model.requestProperty());
         request.setOnAction(_ -> model.ask());
         HBox.setHgrow(request, Priority.ALWAYS);
-        var ask = Buttons.labelled(Feather.SEND, "Ask", "Asks once (Enter)", model::ask);
+        var ask =
+                Buttons.labelled(Feather.SEND, "Send", "Send the request once (Enter)", model::ask);
         ask.setId("ask");
         ask.getStyleClass().add(Styles.ACCENT);
         var asking = new HBox(8, request, ask);
@@ -41,7 +43,7 @@ final class ClientsView extends VBox {
         var answers = new ListView<String>();
         answers.setId("answers");
         answers.getStyleClass().addAll(Styles.DENSE, "answers");
-        answers.setPlaceholder(new Label("Answers are listed here."));
+        answers.setPlaceholder(new Label("Responses appear here."));
         model.answersProperty().subscribe(lines -> answers.getItems().setAll(lines));
         VBox.setVgrow(answers, Priority.ALWAYS);
         getChildren().addAll(head(), asking, load(model), figures(model), answers);
@@ -57,9 +59,9 @@ final class ClientsView extends VBox {
     private static HBox load(ClusterViewModel model) {
         var count = new ComboBox<Integer>(FXCollections.observableList(CLIENTS));
         count.setId("clients-count");
-        count.setAccessibleText("Clients that ask all the time");
+        count.setAccessibleText("Number of load-generating clients");
         count.valueProperty().bindBidirectional(model.clientsProperty().asObject());
-        var row = new HBox(8, count, new Label("clients ask this all the time"));
+        var row = new HBox(8, count, new Label("clients repeat this request"));
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }
@@ -74,9 +76,9 @@ final class ClientsView extends VBox {
                                 () -> {
                                     var seen = model.trafficProperty().get();
                                     if (seen.requestsPerSecond() == 0) {
-                                        return "Nothing is asked now.";
+                                        return "No client load.";
                                     }
-                                    return "%,d requests a second, median %.2f ms, 99 %% within %.2f ms"
+                                    return "%,d requests/s, p50 %.2f ms, p99 %.2f ms"
                                             .formatted(
                                                     seen.requestsPerSecond(),
                                                     seen.p50Millis(),

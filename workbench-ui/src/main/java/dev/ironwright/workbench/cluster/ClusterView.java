@@ -27,7 +27,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// The page on which the generated servers of the open model run: each with its state, and clients.
+/// The Cluster page, which shows the model's generated servers, their clients and their steps.
 public final class ClusterView extends StackPane {
 
     private static final Duration LOOK_EVERY = Duration.millis(500);
@@ -48,10 +48,10 @@ public final class ClusterView extends StackPane {
         var none =
                 new EmptyPane(
                         Feather.SERVER,
-                        "No cluster runs",
-                        "Press F10 to run the open model as servers on this machine. Stop one, see"
-                            + " step by step what the others do, and explore on from any of their"
-                            + " steps.");
+                        "No cluster is running",
+                        "Press F10 to run the model as local servers. You can then"
+                                + " stop a server, watch the others react, and explore from any"
+                                + " step.");
         var servers = new SplitPane(new ServersView(model), new ClientsView(model));
         servers.setOrientation(Orientation.VERTICAL);
         servers.setDividerPositions(0.65);
@@ -62,7 +62,7 @@ public final class ClusterView extends StackPane {
         var body = new StackPane(split, none);
         VBox.setVgrow(body, Priority.ALWAYS);
         getChildren().add(new VBox(head(buttons), progress(), problem(), body));
-        // Who only follows logs has no servers to stop and to ask.
+        // Externally started servers cannot be controlled.
         model.serversProperty()
                 .subscribe(all -> {
                     if (all.isEmpty()) {
@@ -79,7 +79,7 @@ public final class ClusterView extends StackPane {
                 });
         var looking = new Timeline(new KeyFrame(LOOK_EVERY, _ -> model.look()));
         looking.setCycleCount(Animation.INDEFINITE);
-        // An animation that plays keeps JavaFX busy, whatever it does.
+        // A running animation keeps JavaFX busy even when hidden.
         Runnable playWhenNeeded =
                 () -> {
                     if (isVisible() && model.phaseProperty().get() == Phase.RUNNING) {
@@ -116,8 +116,8 @@ public final class ClusterView extends StackPane {
                 .subscribe(phase -> {
                     words.setText(
                             phase == Phase.ENDING
-                                    ? "The servers are told to end."
-                                    : "The code is generated, compiled and started.");
+                                    ? "Stopping the servers…"
+                                    : "Generating, compiling and starting the servers…");
                     Panes.show(line, phase == Phase.STARTING || phase == Phase.ENDING);
                 });
         return line;

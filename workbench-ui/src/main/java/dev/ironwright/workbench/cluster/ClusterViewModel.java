@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Starts and ends a cluster, and shows what its servers say of themselves.
+/// Starts and stops a local cluster, sends it requests and polls its servers' status.
 public final class ClusterViewModel {
 
     private static final int MOST_ANSWERS = 200;
@@ -44,7 +44,7 @@ public final class ClusterViewModel {
     private Optional<Cluster> cluster = Optional.empty();
     private boolean looking;
 
-    /// What there is.
+    /// The lifecycle phase of the cluster.
     public enum Phase {
         NONE,
         STARTING,
@@ -86,7 +86,6 @@ public final class ClusterViewModel {
         return answers.getReadOnlyProperty();
     }
 
-    /// What clients ask for.
     public StringProperty requestProperty() {
         return request;
     }
@@ -96,7 +95,6 @@ public final class ClusterViewModel {
         return clients;
     }
 
-    /// What the servers do, step by step.
     public StepsViewModel steps() {
         return steps;
     }
@@ -183,7 +181,7 @@ public final class ClusterViewModel {
         cluster = Optional.empty();
     }
 
-    /// Asks the servers how they are, unless they are still being asked.
+    /// Polls the servers, unless a poll is already in progress.
     public void look() {
         if (looking || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
             return;
@@ -228,7 +226,7 @@ public final class ClusterViewModel {
                         _ -> look()));
     }
 
-    /// Asks once.
+    /// Sends the request once.
     public void ask() {
         var text = request.get();
         long begin = System.nanoTime();
@@ -237,7 +235,11 @@ public final class ClusterViewModel {
                         threads.ask(
                                 () -> it.ask(text).get(),
                                 answer -> tell(text, answer, begin),
-                                thrown -> tell(text, "no answer: " + thrown.getMessage(), begin)));
+                                thrown ->
+                                        tell(
+                                                text,
+                                                "request failed: " + thrown.getMessage(),
+                                                begin)));
     }
 
     private void tell(String text, String answer, long begin) {

@@ -19,9 +19,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 import java.util.function.Consumer;
 
-/// One server: whether it runs, its name, which shows its state, and a button that stops or starts it.
-///
-/// It is brought up to date in place, so that a click meets the button that was aimed at.
+/// Shows one server's status and its start or stop button. The row is updated in place so that
+/// a refresh cannot swallow a click.
 final class ServerRow extends HBox {
 
     private final FontIcon light = Icons.of(Feather.CIRCLE);
@@ -35,11 +34,11 @@ final class ServerRow extends HBox {
         name = new ToggleButton(server.name(), light);
         name.setId("show-" + server.name());
         name.setMnemonicParsing(false);
-        name.setTooltip(Buttons.tooltip("Shows its state below"));
+        name.setTooltip(Buttons.tooltip("Show this server's state"));
         name.setToggleGroup(shown);
         name.setUserData(server.name());
         name.getStyleClass().addAll(Styles.FLAT, "server-name");
-        toggle = Buttons.labelled(Feather.SQUARE, "Stop", "Ends the process at once", () -> {});
+        toggle = Buttons.labelled(Feather.SQUARE, "Stop", "Kill or restart this server", () -> {});
         toggle.setId("toggle-" + server.name());
         toggle.setOnAction(_ -> {
             toggle.setDisable(true);

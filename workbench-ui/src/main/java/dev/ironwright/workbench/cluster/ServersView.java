@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// All servers, and the state of one of them after the selected step.
+/// Lists the cluster's servers and shows the selected server's state at the selected step.
 final class ServersView extends VBox {
 
     private final ClusterViewModel model;

@@ -6,14 +6,14 @@ import dev.ironwright.workbench.services.FollowedSteps;
 
 import java.util.Optional;
 
-/// Says what the model says of the steps of running servers.
+/// Formats the status of the conformance check of a running cluster.
 final class StepSummary {
 
     private StepSummary() {}
 
     static String of(Optional<FollowedSteps> followed) {
         if (followed.isEmpty()) {
-            return "The steps are followed through the model as soon as every server has begun.";
+            return "Conformance checking begins when all servers have started.";
         }
         var now = followed.get();
         return now.wrong().map(wrong -> wrong(now, wrong)).orElseGet(() -> right(now));
@@ -23,10 +23,10 @@ final class StepSummary {
         return switch (answer) {
             case ConformanceResult.Agrees _ -> right(now);
             case ConformanceResult.Differs(var _, var place, var what, var _) ->
-                    "After %,d steps a server does what the model does not do: %s%n%s"
+                    "After %,d steps, a server diverges from the model: %s%n%s"
                             .formatted(now.steps(), what, place);
             case ConformanceResult.Violated(var _, var place, var violation, var way) ->
-                    "After %,d steps a claim is false: %s%n%s"
+                    "After %,d steps, a claim is violated: %s%n%s"
                             .formatted(
                                     now.steps(),
                                     Calls.of(way.instance()).text(violation.tuple()),
@@ -39,10 +39,10 @@ final class StepSummary {
             return "No steps have been logged, so nothing has been checked.";
         }
         var words = new StringBuilder();
-        words.append("%,d steps, all as the model does them. ".formatted(now.steps()));
+        words.append("%,d steps conform to the model. ".formatted(now.steps()));
         if (now.asked() > 0 && now.claims() > 0) {
             words.append(
-                    "%s in %,d states on the way. "
+                    "%s in %,d checked states. "
                             .formatted(
                                     now.claims() == 1
                                             ? "1 claim held"
@@ -50,12 +50,13 @@ final class StepSummary {
                                     now.asked()));
         }
         if (now.behind().toMinutes() > 9) {
-            words.append("More is to come. ");
+            words.append("More steps remain to be checked. ");
         } else if (now.behind().toSeconds() > 0) {
-            words.append("%,d s behind the servers. ".formatted(now.behind().toSeconds()));
+            words.append(
+                    "Checking is %,d s behind the servers. ".formatted(now.behind().toSeconds()));
         }
         if (now.forgets()) {
-            words.append("The oldest packets are forgotten.");
+            words.append("The oldest packets have been discarded.");
         }
         return words.toString().strip();
     }

@@ -29,7 +29,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Consumer;
 
-/// What the servers do, as a sequence diagram that grows, and what the model says of it.
+/// A live sequence diagram of a cluster's steps, with their conformance verdict.
 final class StepsPane extends VBox {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
@@ -58,8 +58,7 @@ final class StepsPane extends VBox {
     private HBox head(SequenceView diagram, Command explore) {
         var live = new ToggleButton("Live", Icons.of(Feather.RADIO));
         live.setId("live");
-        live.setTooltip(
-                Buttons.tooltip("Shows steps as they come; off, the diagram stands still (Space)"));
+        live.setTooltip(Buttons.tooltip("Follow new steps or freeze the diagram (Space)"));
         live.selectedProperty().bindBidirectional(model.liveProperty());
         var on = explore.button();
         on.setId("explore-moment");
@@ -80,7 +79,7 @@ final class StepsPane extends VBox {
     private MenuButton actions() {
         var menu = new MenuButton("Actions");
         menu.setId("shown-actions");
-        menu.setTooltip(Buttons.tooltip("Chooses the actions whose steps are shown"));
+        menu.setTooltip(Buttons.tooltip("Select the actions to show"));
         Runnable update =
                 () ->
                         menu.getItems()
@@ -147,7 +146,7 @@ final class StepsPane extends VBox {
         title.getStyleClass().add("moment-title");
         var detail = new Label();
         detail.getStyleClass().add("step-detail");
-        var hide = Buttons.link("Hide such steps", model::hideSelected);
+        var hide = Buttons.link("Hide this action", model::hideSelected);
         hide.setId("hide-action");
         var line = new HBox(8, title, Panes.spacer(), hide);
         line.setAlignment(Pos.CENTER_LEFT);

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.FollowedSteps;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.DisplayedTrace;
@@ -33,7 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// The last steps of a running cluster: as they come, or standing still at a moment that was chosen.
+/// Holds a running cluster's recent steps, either updating live or frozen at a selected step.
 public final class StepsViewModel {
 
     /// So many steps lead to a moment that is explored.
@@ -57,13 +58,13 @@ public final class StepsViewModel {
     /// What was drawn last, or is being drawn.
     private Optional<FollowedSteps> latest = Optional.empty();
 
-    private int asked;
+    private final BackgroundJob<Void> job;
     private boolean drawing;
 
-    /// What is drawn of the last steps.
+    /// The display data for the recent steps, after filtering by action.
     ///
-    /// @param numbers those of the steps that are shown
-    /// @param at the one that is selected, by its place in them from 1
+    /// @param numbers the numbers of the visible steps
+    /// @param at the 1-based position of the selected step in `numbers`
     private record Picture(
             RecentSteps recent, List<Integer> numbers, int at, Set<String> actions, Drawn drawn) {
 
@@ -76,8 +77,8 @@ public final class StepsViewModel {
             var drawn = Drawn.ofSome(recent.instance(), recent.outline(numbers), at);
             var title =
                     recent.leftOut() == 0
-                            ? "The servers begin"
-                            : "%,d steps before".formatted(recent.leftOut());
+                            ? "Servers started"
+                            : "%,d earlier steps".formatted(recent.leftOut());
             return new Picture(recent, numbers, at, actions, drawn.beginning(title));
         }
 
@@ -93,6 +94,7 @@ public final class StepsViewModel {
 
     StepsViewModel(Threads threads) {
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
         live.subscribe(now -> {
             if (now) {
                 followed.get().ifPresent(this::drawLast);
@@ -155,7 +157,7 @@ public final class StepsViewModel {
 
     /// Nothing was followed yet.
     void begin(Subject started) {
-        asked++;
+        job.drop();
         subject = Optional.of(started);
         shown = Optional.empty();
         latest = Optional.empty();
@@ -207,19 +209,16 @@ public final class StepsViewModel {
 
     /// Selects a step, or the last one before it that is shown.
     private void draw(RecentSteps recent, int number) {
-        int mine = ++asked;
         var without = Set.copyOf(hidden);
         drawing = true;
-        threads.ask(
+        job.start(
                 () -> Picture.of(recent, without, number),
                 picture -> {
-                    if (mine == asked) {
-                        drawing = false;
-                        shown = Optional.of(picture);
-                        any.set(true);
-                        learn(picture.actions);
-                        path.show(picture.drawn, picture.at);
-                    }
+                    drawing = false;
+                    shown = Optional.of(picture);
+                    any.set(true);
+                    learn(picture.actions);
+                    path.show(picture.drawn, picture.at);
                 },
                 thrown -> {
                     drawing = false;
@@ -261,7 +260,7 @@ public final class StepsViewModel {
         });
     }
 
-    /// Explores by hand from the end of an execution on.
+    /// Starts an interactive exploration at the end of a trace.
     @FunctionalInterface
     public interface Exploring {
         void begin(Subject subject, Trace execution);

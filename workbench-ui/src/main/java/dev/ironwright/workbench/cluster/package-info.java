@@ -1,4 +1,4 @@
-/// The page on which the generated servers of the open model run.
+/// The Cluster page, which runs a model's generated servers and checks their steps against it.
 @NullMarked
 package dev.ironwright.workbench.cluster;
 

@@ -8,7 +8,7 @@ import org.fxmisc.richtext.model.TwoDimensional.Bias;
 
 import java.util.stream.Collectors;
 
-/// Indents as one types: after Enter, at a closing brace, and whole lines with Tab.
+/// Indents code in the editor when the user types Enter, Tab or a closing brace.
 final class AutoIndent {
 
     private static final String STEP = "    ";

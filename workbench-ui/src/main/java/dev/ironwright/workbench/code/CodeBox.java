@@ -19,16 +19,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Java code with line numbers and colours, whole lines and characters of which can be marked.
+/// A Java editor with line numbers, syntax highlighting and error markers.
 public final class CodeBox extends StackPane {
 
-    /// Whole lines, from 1, that carry a style class.
+    /// An inclusive range of 1-based line numbers and the CSS class to apply to it.
     public record Lines(int first, int last, String styleClass) {}
 
-    /// Characters from a place to the end of the word there.
-    ///
-    /// @param line from 1
-    /// @param column from 1; 0 for the whole line
+    /// The 1-based position of a word to mark. Column 0 marks the whole line.
     public record Spot(int line, int column) {}
 
     private final CodeArea area = new CodeArea();

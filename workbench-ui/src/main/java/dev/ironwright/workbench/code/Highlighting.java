@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Style classes for the characters of a text: the colours of Java, and marks on top of them.
+/// Computes the editor's style spans from Java tokens and error markers.
 final class Highlighting {
 
-    /// Characters that carry a style class.
+    /// A character range and its CSS class.
     record Mark(int start, int end, String styleClass) {
 
         /// The same characters after the text has changed.

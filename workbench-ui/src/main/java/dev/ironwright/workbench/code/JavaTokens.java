@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Finds what is to be coloured in Java code.
-///
-/// Reads characters, not grammar: text that does not compile is coloured as well as it can be.
+/// Tokenizes Java for syntax highlighting. It does not parse, so it also accepts invalid code.
 public final class JavaTokens {
 
-    /// What a piece of the text is.
+    /// The lexical category of a token.
     public enum Kind {
         COMMENT,
         DOC,
@@ -26,7 +24,7 @@ public final class JavaTokens {
         }
     }
 
-    /// A piece of the text.
+    /// A token's category and character range.
     public record Token(Kind kind, int start, int end) {}
 
     private static final String WORDS =

@@ -1,4 +1,4 @@
-/// Java code on screen: which characters are what, and a pane that shows some of its lines.
+/// The Java editor control, with syntax highlighting and automatic indentation.
 @NullMarked
 package dev.ironwright.workbench.code;
 

@@ -12,7 +12,7 @@ import javafx.util.Duration;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// Buttons that say in a tooltip what they do and which keys do the same.
+/// Factory methods for buttons with tooltips and accessible descriptions.
 public final class Buttons {
 
     private Buttons() {}

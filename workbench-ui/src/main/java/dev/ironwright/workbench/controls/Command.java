@@ -14,10 +14,9 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Something the user can do, wherever it is offered: a button, an entry of the menu, keys.
+/// A user action that can be bound to buttons, menu items and keyboard shortcuts.
 ///
-/// @param keys the keys that do it, the usual ones first
-/// @param enabled while it can be done
+/// @param keys the shortcuts, primary shortcut first
 public record Command(
         String name,
         Feather icon,

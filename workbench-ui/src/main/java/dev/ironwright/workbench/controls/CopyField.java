@@ -12,7 +12,7 @@ import javafx.scene.layout.Priority;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// Text to be copied, such as a command line, with a button that does.
+/// A read-only text field with a button that copies its text to the clipboard.
 public final class CopyField extends HBox {
 
     private CopyField(TextInputControl field, ObservableValue<String> text, String tip) {

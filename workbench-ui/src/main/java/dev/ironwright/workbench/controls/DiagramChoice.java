@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/// Buttons that choose which of several diagrams is shown: always one of them.
+/// Toggle buttons that select one of several diagrams.
 public final class DiagramChoice extends HBox {
 
     private final StackPane diagrams = new StackPane();
     private final ToggleGroup group = new ToggleGroup();
     private final ToggleButton first;
 
-    /// A diagram that can be chosen.
+    /// A selectable diagram.
     ///
-    /// @param there true while there is one
-    /// @param make makes it, with what says whether it is shown
+    /// @param there whether the diagram is available
+    /// @param make creates the diagram's node, given its observable visibility
     public record Diagram(
             String name,
             ObservableValue<Boolean> there,

@@ -9,7 +9,7 @@ import javafx.scene.text.TextAlignment;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// What a pane shows while it has nothing to show: what will be here, and what to do for it.
+/// A placeholder for a pane without content, with an icon, a title and a hint.
 public final class EmptyPane extends VBox {
 
     public EmptyPane(Feather icon, String title, String todo) {

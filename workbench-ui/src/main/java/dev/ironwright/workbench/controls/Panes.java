@@ -14,7 +14,7 @@ import javafx.scene.layout.Region;
 import java.util.BitSet;
 import java.util.function.DoubleConsumer;
 
-/// Arrangements that panes have in common.
+/// Layout utilities shared by the workbench's views.
 public final class Panes {
 
     /// A pane that is no wider than this has its preferred width, for it is not shown yet.

@@ -9,7 +9,7 @@ import javafx.scene.transform.Scale;
 
 import java.util.function.DoubleConsumer;
 
-/// Shows its content larger or smaller, in the same room; Ctrl and the wheel ask for another size.
+/// Scales its content within a fixed area. Ctrl with the mouse wheel changes the scale.
 public final class ScaledPane extends Region {
 
     private final Node content;

@@ -5,7 +5,7 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.transform.Scale;
 
-/// A canvas that has as many pixels as it is shown with, however large its window is scaled.
+/// A canvas that matches its resolution to the window's zoom level, to avoid blurring.
 public final class SharpCanvas extends Canvas {
 
     private final Scale shrinking = new Scale();

@@ -30,14 +30,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Lets the user select the text of any pane with the mouse, and copy it with Ctrl+C. A double click selects
-/// one value. Buttons and fields keep what they do with a mouse.
+/// Makes static text selectable with the mouse and copyable with Ctrl+C. A double click selects
+/// one value. Buttons and input fields are unaffected.
 public final class TextSelection extends Pane {
 
     /// Texts whose upper edges differ by no more than this stand on one line.
     private static final double ONE_LINE = 4;
 
-    /// Some characters of a text.
+    /// A selected character range within one text node.
     private record Part(Text text, int from, int to) {
 
         private boolean isWhole() {
@@ -159,7 +159,7 @@ public final class TextSelection extends Pane {
                                     .createInverse()
                                     .createConcatenation(part.text().getLocalToSceneTransform()));
         } catch (NonInvertibleTransformException e) {
-            throw new IllegalStateException("the window has no size", e);
+            throw new IllegalStateException("Cannot highlight text at zero scale", e);
         }
         return path;
     }

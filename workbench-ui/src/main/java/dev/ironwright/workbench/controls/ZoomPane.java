@@ -7,7 +7,7 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/// Shows a drawing whole, or larger and scrolled; Ctrl and the wheel change its size.
+/// A scroll pane that fits a drawing to its viewport and zooms with Ctrl and the mouse wheel.
 public final class ZoomPane extends ScrollPane {
 
     private static final double LARGEST = 4;

@@ -1,4 +1,4 @@
-/// Small parts that several panes are made of.
+/// Reusable JavaFX controls and layout utilities.
 @NullMarked
 package dev.ironwright.workbench.controls;
 

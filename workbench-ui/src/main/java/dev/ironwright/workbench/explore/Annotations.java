@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// The notes and assertions of a scenario, among its steps.
+/// Inserts notes and assertions between the steps of a scenario that is being saved.
 final class Annotations {
 
     private Annotations() {}

@@ -6,10 +6,7 @@ import dev.ironwright.explorer.Trace;
 import java.util.List;
 import java.util.Optional;
 
-/// What can be done from a visit, as far as it is known.
-///
-/// @param disabled what cannot happen; empty until it is known
-/// @param steps what can happen; empty until it is known
+/// The enabled steps and disabled actions of a visited state. Each is absent until computed.
 record AvailableSteps(
         ExplorationNode visit,
         Optional<List<Trace.Transition>> steps,

@@ -4,22 +4,21 @@ import dev.ironwright.explorer.Trace;
 
 import java.util.Locale;
 
-/// A line of the list of what can happen next, and of what cannot.
+/// A row in the Explore page's action list: a heading, an enabled step or a disabled action.
 public sealed interface Choice {
 
-    /// Heads the lines of a host, of the shared variables, or of the network.
+    /// The heading above the actions of a host, the shared variables or the network.
     ///
-    /// @param role the place of the host's role in the setup, for its colour; -1 without a host
+    /// @param role the index of the host's role, which selects its colour, or -1
     record Head(String name, int role, int enabled) implements Choice {}
 
-    /// A step that can be taken.
+    /// An enabled step that the user can take.
     ///
-    /// @param host whose step it is
-    /// @param title the action with its parameters
-    /// @param detail what it receives and sends
-    /// @param effect what it changes in its host, on one line
-    /// @param twin true when another step reads the same but for its effect
-    /// @param visited true when it was taken before
+    /// @param title the action and its arguments
+    /// @param detail the messages received and sent
+    /// @param effect a one-line summary of the state change
+    /// @param twin whether another step differs from this one only in its effect
+    /// @param visited whether the step has already been explored
     record Step(
             String host,
             Trace.Transition transition,
@@ -30,9 +29,9 @@ public sealed interface Choice {
             boolean visited)
             implements Choice {}
 
-    /// An action that cannot happen, and why.
+    /// A disabled action and the reason that it is disabled.
     ///
-    /// @param packets the packets for which it cannot, in words; empty when it receives none
+    /// @param packets a description of the packets that it rejects, or empty
     record Refused(String host, String title, String packets, String reason) implements Choice {}
 
     /// True when it has this word, which is in small letters.

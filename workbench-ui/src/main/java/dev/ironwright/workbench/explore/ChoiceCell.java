@@ -19,7 +19,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A line of the list of actions.
+/// Renders one row of the Explore page's action list.
 final class ChoiceCell extends ListCell<Choice> {
 
     /// The name of an action up to this length is never cut.
@@ -102,11 +102,11 @@ final class ChoiceCell extends ListCell<Choice> {
                                     step.title(),
                                     step.detail(),
                                     step.effect(),
-                                    step.visited() ? "Taken before." : "")
+                                    step.visited() ? "Already explored." : "")
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("\n"));
             case Choice.Refused(var _, var title, var packets, var reason) ->
-                    Stream.of(title + " cannot happen: " + reason, packets)
+                    Stream.of(title + " is disabled: " + reason, packets)
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("\n"));
         };

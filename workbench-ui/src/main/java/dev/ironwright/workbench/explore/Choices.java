@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Lists what can happen in a state host by host, and below it what cannot.
+/// Builds the list of a state's enabled and disabled actions, grouped by host.
 final class Choices {
 
     private static final String SHARED = "shared";
@@ -140,7 +140,7 @@ final class Choices {
             case Step.Drop(var packet, var _) ->
                     line(NETWORK, "Lose a packet", StepRow.lost(packet), transition, visited);
             case Step.Duplicate(var packet, var _) ->
-                    line(NETWORK, "Double a packet", StepRow.lost(packet), transition, visited);
+                    line(NETWORK, "Duplicate a packet", StepRow.lost(packet), transition, visited);
             case Step.Environmental environmental ->
                     line(NETWORK, environmental.words(), "", transition, visited);
         };

@@ -22,7 +22,8 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// The actions host by host: a click or Enter takes one; what cannot happen is grey and says why.
+/// The Explore page's action list. A click or Enter takes a step; disabled actions are greyed
+/// out.
 final class ChoicesView extends VBox {
 
     private final ChoicesViewModel model;
@@ -58,7 +59,7 @@ final class ChoicesView extends VBox {
         var disabled = new CheckBox("Disabled");
         disabled.setId("disabled-too");
         disabled.setTooltip(
-                Buttons.tooltip("Shows what cannot happen here, too, and why when pointed at"));
+                Buttons.tooltip("Also list disabled actions. Hover over one to see the reason."));
         disabled.selectedProperty().bindBidirectional(model.disabledTooProperty());
         disabled.setMinWidth(USE_PREF_SIZE);
         var any = Buttons.icon(Feather.SHUFFLE, "A random step (Ctrl+R)", model::takeAny);
@@ -102,17 +103,17 @@ final class ChoicesView extends VBox {
 
     private static Node placeholder(Knowing knowing) {
         return switch (knowing) {
-            case NOTHING, WAITING -> new Label("Asking every action…");
+            case NOTHING, WAITING -> new Label("Evaluating actions…");
             case ENABLED, ALL ->
                     new EmptyPane(
                             Feather.FILTER,
-                            "Nothing to choose",
-                            "No action is enabled here, or the filter lets none through.");
+                            "No actions to show",
+                            "No action is enabled in this state, or none matches the filter.");
             case FAILED ->
                     new EmptyPane(
                             Feather.ALERT_TRIANGLE,
-                            "The model failed here",
-                            "What went wrong is said above. Go back to go on.");
+                            "Model error in this state",
+                            "See the error above. Step back to continue exploring.");
         };
     }
 }

@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.services.BackgroundJob;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;
@@ -14,18 +14,17 @@ import javafx.beans.property.StringProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// What can happen next, and what cannot; the packets in flight.
+/// Loads and filters the actions and in-flight packets of the state being explored.
 public final class ChoicesViewModel {
 
-    /// How far the answer is.
+    /// The loading status of the action list.
     public enum Knowing {
         NOTHING,
-        /// What is shown belongs to the state before.
+        /// The list still shows the previous state's actions.
         WAITING,
-        /// What can happen is known; what cannot, not yet.
+        /// Only the enabled actions have been loaded.
         ENABLED,
         ALL,
         /// The model failed.
@@ -61,33 +60,23 @@ public final class ChoicesViewModel {
                         idlePackets);
     }
 
-    /// Asks what can happen where one stands, and last what cannot: in a network that keeps everything
-    /// that may be much.
-    ///
-    /// @param current false once one stands elsewhere: then the answer is dropped
-    void ask(Threads threads, Session now, BooleanSupplier current, Consumer<Throwable> fail) {
+    /// Loads the enabled steps, then the disabled ones, which can be far more numerous.
+    void ask(BackgroundJob<?> job, Session now, Consumer<Throwable> fail) {
         var instance = now.subject().instance();
         var available = AvailableSteps.of(now.visits().current());
         var state = available.visit().state();
-        threads.ask(
+        job.add(
                 () -> StepList.of(instance, available.with(now.exploration().successors(state))),
                 steps -> {
-                    if (current.getAsBoolean()) {
-                        show(steps);
-                        threads.ask(
-                                () ->
-                                        StepList.of(
-                                                instance,
-                                                steps.sight()
-                                                        .without(
-                                                                now.exploration().disabled(state))),
-                                all -> {
-                                    if (current.getAsBoolean()) {
-                                        show(all);
-                                    }
-                                },
-                                fail);
-                    }
+                    show(steps);
+                    job.add(
+                            () ->
+                                    StepList.of(
+                                            instance,
+                                            steps.sight()
+                                                    .without(now.exploration().disabled(state))),
+                            this::show,
+                            fail);
                 },
                 fail);
     }
@@ -97,7 +86,6 @@ public final class ChoicesViewModel {
         return idlePackets;
     }
 
-    /// The packets to show.
     public ObjectBinding<List<InFlight>> usefulPackets() {
         return usefulPackets;
     }
@@ -122,7 +110,6 @@ public final class ChoicesViewModel {
         return lines;
     }
 
-    /// The packets in flight.
     public ObjectBinding<List<InFlight>> packets() {
         return packets;
     }
@@ -169,8 +156,7 @@ public final class ChoicesViewModel {
                 && knowing.get() != Knowing.WAITING;
     }
 
-    /// What is shown stays until the answer comes, so that nothing flickers; but nothing of it is
-    /// taken any more.
+    /// Disables the old list but keeps it visible until the new one loads, to avoid flicker.
     void await(ExplorationNode node) {
         awaited = Optional.of(node);
         knowing.set(Knowing.WAITING);

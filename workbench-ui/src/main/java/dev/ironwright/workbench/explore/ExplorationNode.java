@@ -10,9 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// A state that was visited, the step that led to it, and what was visited from there.
-///
-/// Two ways to the same state are two visits: the tree tells how one came somewhere.
+/// A node in the tree of interactively visited states. A state reached by two paths has two
+/// nodes.
 public final class ExplorationNode {
 
     private final Optional<ExplorationNode> parent;
@@ -52,7 +51,6 @@ public final class ExplorationNode {
         return state;
     }
 
-    /// How many steps led here.
     public int depth() {
         return depth;
     }
@@ -67,7 +65,6 @@ public final class ExplorationNode {
         return Collections.unmodifiableList(remarks);
     }
 
-    /// The notes alone.
     public List<String> notes() {
         return remarks.stream()
                 .filter(Line.Note.class::isInstance)
@@ -84,7 +81,7 @@ public final class ExplorationNode {
         lost.add(what);
     }
 
-    /// What the claims say of it; empty until they were asked.
+    /// The claims' results in this state, or empty until evaluated.
     public Optional<Standing> standing() {
         return standing;
     }
@@ -99,7 +96,7 @@ public final class ExplorationNode {
         return new Trace(parent.orElse(this).state, transition.stream().toList());
     }
 
-    /// Where one went from here last.
+    /// The most recently visited child.
     Optional<ExplorationNode> recent() {
         return recent;
     }
@@ -118,7 +115,7 @@ public final class ExplorationNode {
         remarks.removeIf(Line.Note.class::isInstance);
     }
 
-    /// What this step leads to: the visit that is there already, or a new one.
+    /// Returns the child reached by a step, creating it if necessary.
     ExplorationNode child(Trace.Transition step) {
         var known = children.stream().filter(each -> each.cameBy(step)).findFirst();
         return known.orElseGet(() -> {
@@ -138,7 +135,6 @@ public final class ExplorationNode {
         return place;
     }
 
-    /// Puts back what was taken away.
     void restore(int place, ExplorationNode child, boolean wasRecent) {
         children.add(place, child);
         if (wasRecent) {
@@ -150,7 +146,7 @@ public final class ExplorationNode {
         return transition.filter(step::equals).isPresent();
     }
 
-    /// Makes the way from the initial state to here the one that was taken last.
+    /// Marks the path to this node as the most recent one.
     void take() {
         var node = this;
         while (node.parent.isPresent()) {

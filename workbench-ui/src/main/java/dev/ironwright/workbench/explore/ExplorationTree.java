@@ -8,16 +8,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Everything that was visited, and where one stands. Nothing is lost but what the user removes,
-/// and that can be undone.
-///
-/// Going back keeps the way forward, until another step is taken: then the old way is a branch.
+/// The tree of interactively visited states, and the current position in it. Stepping back and
+/// taking a different step creates a branch. Only the user removes nodes, and removal can be
+/// undone.
 public final class ExplorationTree {
 
     private final List<ExplorationNode> roots = new ArrayList<>();
     private ExplorationNode current;
 
-    /// Stands on this initial state.
     ExplorationTree(GlobalState initial) {
         current = ExplorationNode.root(initial);
         roots.add(current);
@@ -32,7 +30,7 @@ public final class ExplorationTree {
         return current;
     }
 
-    /// The way from the initial state to where one stands, and on to where one was.
+    /// Returns the path to the current node, extended by the most recently visited descendants.
     public List<ExplorationNode> path() {
         var path = new ArrayList<>(current.way());
         for (var next = current.recent(); next.isPresent(); next = next.get().recent()) {
@@ -41,7 +39,7 @@ public final class ExplorationTree {
         return path;
     }
 
-    /// How many states were visited, each as often as one came to it by another way.
+    /// Returns the number of nodes.
     public int count() {
         return all().size();
     }
@@ -60,7 +58,6 @@ public final class ExplorationTree {
         current = node;
     }
 
-    /// Takes a step from where one stands.
     void step(Trace.Transition step) {
         go(current.child(step));
     }
@@ -73,7 +70,7 @@ public final class ExplorationTree {
         current.recent().ifPresent(this::go);
     }
 
-    /// A branch that was removed from the tree.
+    /// A removed subtree and its former position, retained for undo.
     record Removed(
             ExplorationTree from,
             ExplorationNode parent,
@@ -103,7 +100,7 @@ public final class ExplorationTree {
                 });
     }
 
-    /// Stands on this initial state.
+    /// Moves to an initial state, adding it as a root if necessary.
     void begin(GlobalState initial) {
         go(
                 roots.stream()
@@ -116,7 +113,7 @@ public final class ExplorationTree {
                         }));
     }
 
-    /// Visits what a trace visits, and gives its states; stands where it began.
+    /// Adds a trace to the tree, moves to its start and returns its nodes.
     List<ExplorationNode> follow(Trace trace) {
         begin(trace.initial());
         var way = new ArrayList<ExplorationNode>();

@@ -4,7 +4,7 @@ import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
-/// Takes an exploration over to a new version of its model. The old one is kept, as any other is.
+/// Replays the current exploration against an edited model. The original remains available.
 public record ExplorationUpdate(
         ExploreViewModel explore, Services.Explore opener, Threads threads) {
 

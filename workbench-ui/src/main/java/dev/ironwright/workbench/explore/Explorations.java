@@ -6,11 +6,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/// Everything that was explored by hand since the window opened, and every change of it, to be
-/// undone and redone: steps, jumps, removed branches, and going over to another exploration.
+/// Holds the window's interactive explorations and their shared undo history of steps, jumps,
+/// removals and switches between explorations.
 final class Explorations {
 
-    /// Where one stood, and in which exploration.
+    /// An exploration and a position in its tree.
     record Place(Session session, ExplorationNode visit) {
         private boolean is(Place other) {
             return visit == other.visit;

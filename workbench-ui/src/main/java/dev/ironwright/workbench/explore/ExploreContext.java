@@ -7,13 +7,13 @@ import javafx.beans.value.ObservableValue;
 
 import java.util.List;
 
-/// What the explorer needs from the window around it.
+/// The callbacks and diagrams that the main window supplies to the Explore page.
 ///
-/// @param old true when something else is open than what is explored
-/// @param begin starts again with what is open
-/// @param replay takes the same steps in what is open
-/// @param onward explores everything that can follow
-/// @param diagrams what can be shown of the path instead of its sequence diagram
+/// @param old whether the model or bounds have changed since the exploration began
+/// @param begin restarts with the current model
+/// @param replay replays the explored steps against the current model
+/// @param onward searches exhaustively from the current state
+/// @param diagrams alternatives to the sequence diagram
 public record ExploreContext(
         ObservableValue<Boolean> old,
         Runnable begin,

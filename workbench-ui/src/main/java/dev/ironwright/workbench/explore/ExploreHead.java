@@ -24,7 +24,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Locale;
 
-/// Above the explorer: where one stands, ways to move, the shortest way on, scenarios.
+/// The Explore page's toolbar: navigation, undo, shortest-path search and scenario files.
 final class ExploreHead extends HBox {
 
     private static final int MOST_STARTS = 200;
@@ -54,8 +54,7 @@ final class ExploreHead extends HBox {
         undo =
                 Buttons.icon(
                         Feather.CORNER_UP_LEFT,
-                        "Undo the last step, jump or removal, or go back to what was explored"
-                                + " before (Ctrl+Z)",
+                        "Undo the last step, jump, removal or change of exploration (Ctrl+Z)",
                         model::undo);
         redo = Buttons.icon(Feather.CORNER_UP_RIGHT, "Redo (Ctrl+Shift+Z)", model::redo);
         undo.setId("explore-undo");
@@ -97,7 +96,7 @@ final class ExploreHead extends HBox {
                         saveButton(choosers),
                         Buttons.icon(
                                 Feather.ROTATE_CCW,
-                                "Start again with the model and the bounds as they are now",
+                                "Restart with the current model and bounds",
                                 context.begin()));
         model.movesProperty().subscribe(_ -> tell());
         model.initialProperty().subscribe(states -> Panes.show(starts, states.size() > 1));
@@ -125,7 +124,7 @@ final class ExploreHead extends HBox {
 
     private MenuButton explorations() {
         var menu = menu("", Feather.LAYERS, "explorations");
-        menu.setTooltip(Buttons.tooltip("Everything that was explored by hand: go back to it"));
+        menu.setTooltip(Buttons.tooltip("Switch to another exploration"));
         menu.getItems().add(none(""));
         menu.setOnShowing(_ ->
                 menu.getItems()
@@ -170,11 +169,9 @@ final class ExploreHead extends HBox {
     }
 
     private MenuButton ways() {
-        var menu = menu("Shortest way to…", Feather.FAST_FORWARD, "ways");
+        var menu = menu("Shortest path to…", Feather.FAST_FORWARD, "ways");
         menu.setTooltip(
-                Buttons.tooltip(
-                        "Looks in the background for the shortest way from here to a goal, or to"
-                                + " where a claim is false"));
+                Buttons.tooltip("Find the shortest path from this state to a goal or violation"));
         menu.setOnShowing(_ -> menu.getItems().setAll(aims()));
         // A menu without entries does not open, and so would never be filled.
         menu.getItems().add(none(""));
@@ -193,15 +190,14 @@ final class ExploreHead extends HBox {
     private static String words(Aim aim) {
         return switch (aim) {
             case Aim.Goal(var goal) -> "the goal " + goal;
-            case Aim.Failure(var claim) -> "a failure of " + claim;
-            case Aim.AnyFailure _ -> "a failure of any claim";
+            case Aim.Failure(var claim) -> "a violation of " + claim;
+            case Aim.AnyFailure _ -> "a violation of any claim";
         };
     }
 
     private MenuButton scenarios(Choosers choosers, ObservableValue<List<LibraryEntry>> library) {
         var menu = menu("Scenarios", Feather.BOOK_OPEN, "scenarios");
-        menu.setTooltip(
-                Buttons.tooltip("Opens a scenario, to go on by hand from any of its steps"));
+        menu.setTooltip(Buttons.tooltip("Open a scenario and explore from any of its steps"));
         menu.getItems().add(none(""));
         menu.setOnShowing(_ -> {
             menu.getItems()

@@ -27,7 +27,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Exploring by hand: actions and the tree of visits, the growing sequence diagram, the state.
+/// The Explore page, where the user steps through a model by choosing actions.
 public final class ExploreView extends StackPane {
 
     private final ExploreViewModel model;
@@ -91,9 +91,9 @@ public final class ExploreView extends StackPane {
     private static EmptyPane none() {
         return new EmptyPane(
                 Feather.COMPASS,
-                "Nothing is explored",
-                "Open a protocol in the library: here you take its steps one by one, go back and"
-                        + " try others. Or open a scenario above and go on from any of its steps.");
+                "No model to explore",
+                "Open a protocol from the library to step through it, or open a"
+                        + " scenario and continue from any of its steps.");
     }
 
     private SplitPane left() {

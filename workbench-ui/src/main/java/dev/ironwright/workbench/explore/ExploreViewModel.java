@@ -5,6 +5,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Exploration;
 import dev.ironwright.workbench.services.Exploration.Standing;
 import dev.ironwright.workbench.services.Services;
@@ -26,9 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Explores a protocol by hand: where one stands, what can happen next, everything visited.
-///
-/// A step is taken at once; what follows from it is asked for in the background.
+/// The state of an interactive exploration. Steps take effect immediately; successors, claims
+/// and diagrams are then computed in the background.
 public final class ExploreViewModel {
 
     private final Services.Explore explore;
@@ -49,11 +49,12 @@ public final class ExploreViewModel {
     private final Explorations explorations = new Explorations();
     private final BooleanProperty hunting = new SimpleBooleanProperty();
     private boolean opening;
-    private int asked;
+    private final BackgroundJob<Void> job;
 
     public ExploreViewModel(Services services, Threads threads, Outputs outputs) {
         explore = services.explore();
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
         chains = new ChainsViewModel(threads);
         diagrams = new ExecutionDiagrams(threads);
         way = new WayViewModel(this, threads);
@@ -69,22 +70,20 @@ public final class ExploreViewModel {
         return opening || session.get().isPresent();
     }
 
-    /// What is explored; empty before anything is.
     public Optional<Subject> subject() {
         return session.get().map(Session::subject);
     }
 
-    /// Everything visited; empty before anything is explored.
     public Optional<ExplorationTree> visits() {
         return session.get().map(Session::visits);
     }
 
-    /// Counts moves: changes with everything that is visited or stood on.
+    /// A counter that changes whenever the tree or current state changes.
     public ReadOnlyLongProperty movesProperty() {
         return moves.getReadOnlyProperty();
     }
 
-    /// Counts answers of the claims: changes when it is known what they say of a visit.
+    /// A counter that changes whenever claim results or notes change.
     public ReadOnlyLongProperty marksProperty() {
         return marks.getReadOnlyProperty();
     }
@@ -94,7 +93,7 @@ public final class ExploreViewModel {
         return initial.getReadOnlyProperty();
     }
 
-    /// What went wrong in the model while it was explored; empty when nothing did.
+    /// The latest model error, or an empty string.
     public ReadOnlyStringProperty problemProperty() {
         return problem.getReadOnlyProperty();
     }
@@ -107,44 +106,40 @@ public final class ExploreViewModel {
         return path;
     }
 
-    /// Where one stands on the chains of the model.
     public ChainsViewModel chains() {
         return chains;
     }
 
-    /// What is drawn of the path beside its sequence diagram.
     public ExecutionDiagrams diagrams() {
         return diagrams;
     }
 
-    /// The search for a shortest way on.
     public WayViewModel way() {
         return way;
     }
 
-    /// The scenario that the path is, or is to become.
     public ScenarioViewModel scenario() {
         return scenario;
     }
 
-    /// Begins anew in the first initial state.
+    /// Starts a new exploration at the first initial state.
     public void begin(Subject subject) {
         var exploration = explore.explore(subject.instance(), subject.plan());
-        int mine = clear();
-        threads.ask(
+        clear();
+        job.start(
                 exploration::initial,
                 states -> {
-                    if (mine == asked && states.isEmpty()) {
-                        problem.set("the protocol has no initial state within these bounds");
-                    } else if (mine == asked) {
+                    if (states.isEmpty()) {
+                        problem.set("The model has no initial state. Check its setup and bounds.");
+                    } else {
                         open(subject, exploration, states, new ExplorationTree(states.getFirst()));
                         scenario.begun(subject, states.getFirst());
                     }
                 },
-                thrown -> fail(mine, thrown));
+                this::fail);
     }
 
-    /// Begins with an execution, standing at its end. What was visited of the same model stays.
+    /// Explores from the end of a trace, reusing the tree if the model is the same.
     public void begin(Subject subject, Trace trace) {
         var known = session.get().filter(now -> now.subject().equals(subject));
         if (known.isPresent()) {
@@ -154,22 +149,20 @@ public final class ExploreViewModel {
             return;
         }
         var exploration = explore.explore(subject.instance(), subject.plan());
-        int mine = clear();
-        threads.ask(
+        clear();
+        job.start(
                 exploration::initial,
                 states -> {
-                    if (mine == asked) {
-                        var visits = new ExplorationTree(trace.initial());
-                        visits.follow(trace);
-                        visits.go(visits.path().getLast());
-                        open(subject, exploration, states, visits);
-                        scenario.found(subject);
-                    }
+                    var visits = new ExplorationTree(trace.initial());
+                    visits.follow(trace);
+                    visits.go(visits.path().getLast());
+                    open(subject, exploration, states, visits);
+                    scenario.found(subject);
                 },
-                thrown -> fail(mine, thrown));
+                this::fail);
     }
 
-    /// Opens what somebody else has begun. What was explored before is kept.
+    /// Switches to the given exploration, retaining the previous one.
     void open(Subject subject, Exploration model, List<GlobalState> states, ExplorationTree tree) {
         show(new Session(subject, model, List.copyOf(states), tree));
         moved();
@@ -187,7 +180,6 @@ public final class ExploreViewModel {
         }
     }
 
-    /// What was explored by hand, and how one goes back to it.
     Explorations explorations() {
         return explorations;
     }
@@ -199,14 +191,13 @@ public final class ExploreViewModel {
                 .ifPresent(this::stand);
     }
 
-    /// Does again what was undone last.
     public void redo() {
         explorations.redo().ifPresent(this::stand);
     }
 
-    /// Stands where one stood, in whichever exploration.
+    /// Jumps to a position in any exploration.
     void stand(Explorations.Place place) {
-        asked++;
+        job.drop();
         show(place.session());
         place.session().visits().go(place.visit());
         moved();
@@ -226,7 +217,6 @@ public final class ExploreViewModel {
                                 }));
     }
 
-    /// Shows nothing.
     void close() {
         clear();
         opening = false;
@@ -242,7 +232,7 @@ public final class ExploreViewModel {
         return hunting;
     }
 
-    private int clear() {
+    private void clear() {
         opening = true;
         way.cancel();
         session.get().ifPresent(before -> scenario.leave(before.visits()));
@@ -255,16 +245,14 @@ public final class ExploreViewModel {
         diagrams.clear();
         scenario.forget();
         moves.set(moves.get() + 1);
-        return ++asked;
+        job.drop();
     }
 
-    /// Takes a step that is shown for where one stands.
     void step(Choice.Step step) {
         take(step.transition());
     }
 
-    /// Takes a step that is shown for where one stands; nothing happens when another move came
-    /// between.
+    /// Takes a step, unless it belongs to an outdated action list or a question is open.
     public void take(Trace.Transition step) {
         session.get()
                 .filter(now -> choices.belongTo(now.visits().current()))
@@ -308,7 +296,6 @@ public final class ExploreViewModel {
                 });
     }
 
-    /// Stands on a state that was visited.
     public void go(ExplorationNode node) {
         session.get()
                 .filter(now -> now.visits().current() != node)
@@ -338,38 +325,36 @@ public final class ExploreViewModel {
         marks.set(marks.get() + 1);
     }
 
-    /// Asks everything that is shown of where one stands.
+    /// Recomputes the actions, diagrams and claims for the current state.
     void moved() {
-        int mine = ++asked;
+        job.drop();
         var now = session.get().orElseThrow();
         var here = now.visits().current();
         explorations.stand(new Explorations.Place(now, here));
         way.moved();
         choices.await(here);
         moves.set(moves.get() + 1);
-        draw(mine, now);
-        choices.ask(threads, now, () -> mine == asked, thrown -> fail(mine, thrown));
+        draw(now);
+        choices.ask(job, now, this::fail);
         judge(now, now.visits().path());
     }
 
-    private void draw(int mine, Session now) {
+    private void draw(Session now) {
         var whole = now.visits().path();
         var trace = whole.getLast().trace();
         int at = now.visits().current().depth();
-        threads.ask(
+        job.add(
                 () -> Drawn.of(now.subject().instance(), trace, at),
                 drawn -> {
-                    if (mine == asked) {
-                        path.show(drawn, at);
-                        chains.show(now.subject().instance(), trace.states(), at);
-                        diagrams.show(now.subject().instance(), trace, at);
-                        path.fail(whole.getLast().broken());
-                    }
+                    path.show(drawn, at);
+                    chains.show(now.subject().instance(), trace.states(), at);
+                    diagrams.show(now.subject().instance(), trace, at);
+                    path.fail(whole.getLast().broken());
                 },
-                thrown -> fail(mine, thrown));
+                this::fail);
     }
 
-    /// Asks the claims of every visit of the path that they were not asked of.
+    /// Evaluates the claims on each node that has no result yet.
     private void judge(Session now, List<ExplorationNode> visits) {
         for (var node : visits) {
             if (node.standing().isEmpty()) {
@@ -387,11 +372,9 @@ public final class ExploreViewModel {
         marks.set(marks.get() + 1);
     }
 
-    private void fail(int mine, Throwable thrown) {
-        if (mine == asked) {
-            opening = false;
-            problem.set(String.valueOf(thrown.getMessage()));
-            choices.fail();
-        }
+    private void fail(Throwable thrown) {
+        opening = false;
+        problem.set(String.valueOf(thrown.getMessage()));
+        choices.fail();
     }
 }

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The entries of a long menu below a field: those that have the typed words are shown, and Enter takes the
-/// first of them.
+/// Adds a filter field to a long menu. Enter activates the first matching item.
 final class FilteredItems {
 
     /// So many are seen at a glance.

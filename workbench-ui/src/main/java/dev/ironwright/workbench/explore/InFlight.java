@@ -18,13 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A packet of the network and what can be done with it by hand.
+/// An in-flight packet and the steps that can deliver or drop it.
 ///
-/// @param count how many equal ones are there
-/// @param kind ADDED when the last step sent it, REMOVED when it took it away, else SAME
-/// @param deliveries the steps that receive it
-/// @param drop the step that loses it, where the network may
-/// @param hindrance why no step receives it; empty when one does or when it is not known
+/// @param count the number of identical packets
+/// @param kind ADDED if the last step sent the packet, REMOVED if it consumed it, otherwise
+///   SAME
+/// @param hindrance why the packet cannot be delivered; empty if it can, or if not yet known
 public record InFlight(
         String source,
         String destination,

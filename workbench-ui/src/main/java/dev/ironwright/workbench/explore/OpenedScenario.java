@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A scenario, and what it is explored with.
+/// A loaded scenario, its model and the result of replaying it.
 record OpenedScenario(
         Scenario scenario,
         Subject subject,

@@ -7,7 +7,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The packets that matter here, and on request those that no step receives.
+/// The Packets tab: the in-flight packets, with a check box to include undeliverable ones.
 final class PacketsPane extends VBox {
 
     PacketsPane(ExploreViewModel model) {
@@ -23,7 +23,7 @@ final class PacketsPane extends VBox {
                 .packets()
                 .subscribe(_ -> {
                     long count = model.choices().countIdle();
-                    idle.setText("%,d that no step receives here".formatted(count));
+                    idle.setText("Show undeliverable packets (%,d)".formatted(count));
                     Panes.show(head, count > 0);
                 });
     }

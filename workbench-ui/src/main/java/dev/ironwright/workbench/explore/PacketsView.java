@@ -29,7 +29,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The packets in flight, each to be delivered, dropped or duplicated as far as the network allows.
+/// Lists in-flight packets, with buttons to deliver or drop them where the network allows it.
 final class PacketsView extends ListView<InFlight> {
 
     private final ExploreViewModel model;
@@ -42,7 +42,7 @@ final class PacketsView extends ListView<InFlight> {
                 new EmptyPane(
                         Feather.MAIL,
                         "No packets to receive",
-                        "Nothing in the network can be received here."));
+                        "No packet can be received in this state."));
         model.choices().usefulPackets().subscribe(rows -> getItems().setAll(rows));
     }
 
@@ -110,7 +110,7 @@ final class PacketsView extends ListView<InFlight> {
             var only = packet.deliveries().stream().findFirst();
             var tip =
                     only.map(step -> "Received by " + name(step, calls))
-                            .orElse("No step receives it here");
+                            .orElse("No enabled action receives this packet");
             var button = Buttons.labelled(Feather.LOG_IN, "Deliver", tip, () -> take(only));
             button.getStyleClass().addAll("small", "deliver");
             button.setDisable(only.isEmpty());
@@ -144,20 +144,24 @@ final class PacketsView extends ListView<InFlight> {
 
     private static String dropTip(Network network) {
         if (network.loses()) {
-            return "The network loses it";
+            return "Drop this packet";
         }
         return network.consumes()
-                ? "Nothing is lost in this network (%s). Choose a lossy one beside the model to drop packets by hand."
+                ? ("The %s network never loses packets. Select a lossy network on the"
+                                + " Model page to drop them.")
                         .formatted(network.label())
-                : "Nothing needs to be dropped: this network (%s) keeps every packet for ever, and one that is never delivered is as good as lost."
+                : ("The %s network retains every packet. To simulate a loss, leave the"
+                                + " packet undelivered.")
                         .formatted(network.label());
     }
 
     private static String copyTip(Network network) {
         return network.consumes()
-                ? "This network (%s) delivers every packet once. Choose unordered-duplicating beside the model to receive one twice."
+                ? ("The %s network does not duplicate packets. Select"
+                                + " unordered-duplicating on the Model page to deliver one twice.")
                         .formatted(network.label())
-                : "No copy needs to be made: this network (%s) keeps every packet, so deliver it as often as you like."
+                : ("The %s network retains every packet. To simulate a duplicate,"
+                                + " deliver the packet again.")
                         .formatted(network.label());
     }
 

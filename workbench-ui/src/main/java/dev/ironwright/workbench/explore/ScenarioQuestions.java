@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The questions of a scenario. While one has no right answer, what comes behind it is not shown, and no other
-/// step can be taken.
+/// Checks answers to a scenario's quiz questions. Later states stay hidden, and stepping is
+/// disabled, until the current question is answered correctly.
 public final class ScenarioQuestions {
 
     private final Threads threads;
@@ -108,10 +108,10 @@ public final class ScenarioQuestions {
     private void judge(OpenedScenario after, String value) {
         var next = after.replayed().next();
         if (next.filter(it -> it.answer() == Answer.WRONG).isPresent()) {
-            judged.set(value.strip() + " is not right.");
+            judged.set(value.strip() + " is incorrect.");
             return;
         }
         reveal.accept(after);
-        judged.set("Right.");
+        judged.set("Correct.");
     }
 }

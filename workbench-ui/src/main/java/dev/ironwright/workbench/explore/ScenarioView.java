@@ -10,11 +10,11 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// The path as a scenario: title, story, the note to where one stands, and its command line.
+/// A form for the title, description and notes that are saved with an explored path.
 final class ScenarioView extends VBox {
 
     private final ExploreViewModel model;
-    private final TextArea note = area("What to notice here", 4);
+    private final TextArea note = area("Add a note", 4);
     private boolean showing;
 
     ScenarioView(ExploreViewModel model) {
@@ -22,25 +22,24 @@ final class ScenarioView extends VBox {
         getStyleClass().addAll("story-form", "form");
         var title = new TextField();
         title.setId("story-title");
-        title.setPromptText("What the path shows");
+        title.setPromptText("Scenario title");
         title.textProperty().bindBidirectional(model.scenario().titleProperty());
-        var story = area("What happens, and why it matters", 5);
+        var story = area("Describe the scenario", 5);
         story.textProperty().bindBidirectional(model.scenario().storyProperty());
         note.setId("story-note");
         note.textProperty().subscribe(this::note);
         var command =
                 CopyField.block(
                         model.scenario().commandProperty(),
-                        "Tells the same, from the project's folder. Save the path to tell it"
-                                + " there.");
+                        "Replays the saved scenario in a terminal, from the project folder.");
         VBox.setVgrow(story, Priority.SOMETIMES);
         VBox.setVgrow(note, Priority.SOMETIMES);
         getChildren()
                 .addAll(
                         field("Title", title),
-                        field("Story", story),
-                        field("Note to the selected state", note),
-                        field("On the command line", command),
+                        field("Description", story),
+                        field("Note on the selected state", note),
+                        field("Equivalent command", command),
                         hint());
         model.movesProperty().subscribe(_ -> show());
     }
@@ -48,8 +47,8 @@ final class ScenarioView extends VBox {
     private static Label hint() {
         var hint =
                 new Label(
-                        "Until the path is saved, the command tells how it begins. Title, story"
-                                + " and notes are saved with the steps.");
+                        "Save the scenario to make the command replay your steps. The"
+                                + " title, description and notes are saved too.");
         hint.setWrapText(true);
         hint.getStyleClass().add("form-hint");
         return hint;

@@ -13,6 +13,7 @@ import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
@@ -27,7 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The path as a scenario: its title and story, notes to its states, opening and saving.
+/// Opens scenario files for exploration, and saves the explored path and its notes as a
+/// scenario.
 public final class ScenarioViewModel {
 
     private final ExploreViewModel explore;
@@ -45,7 +47,7 @@ public final class ScenarioViewModel {
 
     private final ScenarioQuestions questions;
     private String beginning = "";
-    private int asked;
+    private final BackgroundJob<Void> job;
 
     private record Tale(String title, String story, String command, String beginning) {
         private static final Tale NONE = new Tale("", "", "", "");
@@ -57,6 +59,7 @@ public final class ScenarioViewModel {
         this.explore = explore;
         this.services = services;
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
         questions = new ScenarioQuestions(threads, this::reveal);
     }
 
@@ -129,7 +132,7 @@ public final class ScenarioViewModel {
     }
 
     void forget() {
-        asked++;
+        job.drop();
         title.set("");
         story.set("");
         told.set("");
@@ -140,11 +143,10 @@ public final class ScenarioViewModel {
 
     /// Exploring began with the model alone.
     void begun(Subject subject, GlobalState initial) {
-        int mine = asked;
-        threads.ask(
+        job.add(
                 () -> beginning(subject, initial),
                 words -> {
-                    if (mine == asked && command.get().isEmpty()) {
+                    if (command.get().isEmpty()) {
                         beginning = words;
                         command.set(words);
                     }
@@ -199,15 +201,10 @@ public final class ScenarioViewModel {
     }
 
     private void open(Threads.Task<OpenedScenario> task) {
-        int mine = ++asked;
         told.set("");
-        threads.ask(
+        job.start(
                 task,
-                opened -> {
-                    if (mine == asked) {
-                        adopt(opened);
-                    }
-                },
+                this::adopt,
                 thrown -> told.set("The scenario cannot be opened: " + thrown.getMessage()));
     }
 
@@ -231,7 +228,7 @@ public final class ScenarioViewModel {
     private void adopt(OpenedScenario opened) {
         var replayed = opened.replayed();
         if (replayed.trace().isEmpty() && replayed.stop().isPresent()) {
-            told.set("The scenario cannot be followed: " + String.join("\n", replayed.problems()));
+            told.set("The scenario cannot be replayed: " + String.join("\n", replayed.problems()));
             return;
         }
         if (replayed.trace().isEmpty()) {
@@ -252,7 +249,7 @@ public final class ScenarioViewModel {
         told.set(
                 replayed.passed()
                         ? ""
-                        : "Not everything that the scenario says is so: "
+                        : "The scenario does not match the model: "
                                 + String.join("\n", replayed.problems()));
     }
 
@@ -272,7 +269,7 @@ public final class ScenarioViewModel {
                     return way.getLast();
                 });
         if (opened.replayed().next().isEmpty()) {
-            told.set("Every question is answered. Go on by hand, or save the answers.");
+            told.set("All questions are answered. Continue exploring, or save your answers.");
         }
     }
 

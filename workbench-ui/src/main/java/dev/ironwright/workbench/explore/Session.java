@@ -6,7 +6,7 @@ import dev.ironwright.workbench.services.Exploration;
 
 import java.util.List;
 
-/// What is explored by hand, and everything visited.
+/// One interactive exploration: the model instance, its initial states and the visited states.
 record Session(
         Subject subject,
         Exploration exploration,

@@ -21,14 +21,14 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is to be said of where one stands: claims that are false, goals that are met, notes, and
-/// what came of searches, scenarios and faults of the model.
+/// The Explore page's status area: violated claims, reached goals, notes, search results and
+/// errors.
 final class StandingView extends VBox {
 
     private static final int SHOWN = 3;
     private static final String HUNT =
-            "Find the bug by hand: take steps until a claim is false. Then save the path, which is"
-                    + " what you hand in.";
+            "Manual bug hunt: take steps until a claim is violated, then save the"
+                    + " path as your submission.";
 
     /// A text up to this length is never cut.
     private static final int SHORT = 60;
@@ -65,13 +65,10 @@ final class StandingView extends VBox {
         tell(lines, model.problemProperty().get(), Feather.ALERT_TRIANGLE, "standing-bad");
         if (old.getValue()) {
             var line =
-                    line(
-                            Feather.EDIT_3,
-                            "The model or its bounds were changed since.",
-                            "standing-told");
-            var anew = Buttons.link("Begin anew", begin);
+                    line(Feather.EDIT_3, "The model or its bounds have changed.", "standing-told");
+            var anew = Buttons.link("Restart", begin);
             anew.setId("explore-anew");
-            var again = Buttons.link("Take the same steps in it", replay);
+            var again = Buttons.link("Replay my steps", replay);
             again.setId("explore-replay");
             line.getChildren().addAll(again, anew);
             lines.add(line);
@@ -92,10 +89,10 @@ final class StandingView extends VBox {
         var line =
                 line(
                         Feather.LAYERS,
-                        "What you explored before is kept: %s, %,d states."
+                        "Your previous exploration is still available: %s, %,d states."
                                 .formatted(name, left.session().visits().count()),
                         "standing-told");
-        var back = Buttons.link("Go back to it", () -> model.stand(left));
+        var back = Buttons.link("Switch back", () -> model.stand(left));
         back.setId("back-to-exploration");
         line.getChildren().add(back);
         return line;
@@ -118,7 +115,7 @@ final class StandingView extends VBox {
                                 .orElse("");
                 var text =
                         label(
-                                "Looking for the shortest way to where %s%s"
+                                "Searching for the nearest state where %s%s"
                                         .formatted(WayViewModel.words(aim), far));
                 HBox.setHgrow(text, Priority.ALWAYS);
                 var turning = new ProgressIndicator();
@@ -139,14 +136,14 @@ final class StandingView extends VBox {
 
     private void standing(List<Node> lines, ExplorationNode here) {
         if (here.standing().isEmpty()) {
-            lines.add(line(Feather.MORE_HORIZONTAL, "Asking the claims…", "standing-calm"));
+            lines.add(line(Feather.MORE_HORIZONTAL, "Checking claims…", "standing-calm"));
             return;
         }
         var standing = here.standing().get();
         broken(lines, standing);
         if (!standing.goals().isEmpty()) {
             var names = String.join(", ", standing.goals());
-            lines.add(line(Feather.FLAG, "Met here: " + names, "standing-good"));
+            lines.add(line(Feather.FLAG, "Goals reached: " + names, "standing-good"));
         }
         if (standing.broken().isEmpty() && standing.goals().isEmpty()) {
             lines.add(line(Feather.CHECK, calm(standing), "standing-calm"));
@@ -167,10 +164,11 @@ final class StandingView extends VBox {
     }
 
     private static String calm(Standing standing) {
-        var end = standing.isFinal() ? " The protocol calls this state final." : "";
+        var end = standing.isFinal() ? " This is a final state." : "";
         return standing.admitted()
-                ? "No claim is broken here." + end
-                : "No claim is broken here; a constraint keeps searches from going on." + end;
+                ? "No claim is violated here." + end
+                : "No claim is violated here, but a constraint prunes this state from searches."
+                        + end;
     }
 
     private void broken(List<Node> lines, Standing standing) {
@@ -180,7 +178,7 @@ final class StandingView extends VBox {
                 .forEach(it -> {
                     var tuple =
                             calls.map(c -> String.join("   ", c.arguments(it.tuple()))).orElse("");
-                    var text = it.property() + " is false here";
+                    var text = it.property() + " is violated here";
                     var line = line(Feather.X_OCTAGON, text, "standing-bad");
                     var evidence = new Label(tuple);
                     evidence.getStyleClass().add("standing-evidence");
@@ -191,7 +189,11 @@ final class StandingView extends VBox {
                 });
         if (standing.broken().size() > SHOWN) {
             var more = standing.broken().stream().skip(SHOWN).map(it -> it.property()).toList();
-            lines.add(line(Feather.X_OCTAGON, "So are " + String.join(", ", more), "standing-bad"));
+            lines.add(
+                    line(
+                            Feather.X_OCTAGON,
+                            "Also violated: " + String.join(", ", more),
+                            "standing-bad"));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Describes initial states by what tells them apart.
+/// Labels each initial state with its differences from the first one.
 final class Starts {
 
     private static final int LONG = 140;

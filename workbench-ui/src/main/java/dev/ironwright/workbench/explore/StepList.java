@@ -4,7 +4,7 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// The available steps in the words of the window.
+/// A state's actions and in-flight packets, formatted for display.
 record StepList(AvailableSteps sight, List<Choice> choices, List<InFlight> packets) {
 
     StepList {

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 
-/// A visit in the tree: its depth, the step that led to it, and what is to be known of it.
+/// Renders a visited state in the exploration tree, with icons for violations, goals and notes.
 final class VisitCell extends TreeCell<ExplorationNode> {
 
     private static final PseudoClass ON_PATH = PseudoClass.getPseudoClass("on-path");
@@ -101,7 +101,7 @@ final class VisitCell extends TreeCell<ExplorationNode> {
             case Step.Shared(var action) -> calls().map(it -> it.text(action)).orElse("");
             case Step.Drop(var packet, var _) -> "Lost: " + ValueText.call(packet.message());
             case Step.Duplicate(var packet, var _) ->
-                    "Doubled: " + ValueText.call(packet.message());
+                    "Duplicated: " + ValueText.call(packet.message());
             case Step.Environmental environmental -> environmental.words();
         };
     }
@@ -140,8 +140,9 @@ final class VisitCell extends TreeCell<ExplorationNode> {
         lines.add((title(node) + "  " + host(node)).strip());
         node.standing()
                 .ifPresent(standing -> {
-                    standing.broken().forEach(it -> lines.add("✕ " + it.property() + " is false"));
-                    standing.goals().forEach(goal -> lines.add("⚑ meets " + goal));
+                    standing.broken()
+                            .forEach(it -> lines.add("✕ " + it.property() + " is violated"));
+                    standing.goals().forEach(goal -> lines.add("⚑ reaches " + goal));
                 });
         node.notes().forEach(lines::add);
         lines.addAll(node.lost());

@@ -19,10 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Visits in a new version of a model what was visited in the old one. Where a step is no longer possible
-/// the visit before it says why.
-///
-/// The versions have different classes, so that steps and states are compared as trees.
+/// Replays an exploration tree against an edited model, recording why any step is no longer
+/// enabled. Values are compared structurally because each model version has its own classes.
 final class VisitReplay {
 
     private final Instance old;
@@ -106,15 +104,15 @@ final class VisitReplay {
                 .formatted(
                         event.words(),
                         why(event, at.state()),
-                        after == 0 ? "" : " (%,d visited after it)".formatted(after));
+                        after == 0 ? "" : " (later states omitted: %,d)".formatted(after));
     }
 
     private String why(Event event, GlobalState state) {
         if (!(event instanceof Event.Taken(var host, var action, var _, var received, var _))) {
-            return "the model no longer lets that happen here";
+            return "the step is disabled in the edited model";
         }
         if (next.model().actions().stream().noneMatch(type -> type.name().equals(action))) {
-            return "there is no such action";
+            return "the action no longer exists";
         }
         var packets = state.network().stream().map(Trees::of).toList();
         if (received.filter(packet -> !packets.contains(packet)).isPresent()) {
@@ -128,7 +126,7 @@ final class VisitReplay {
                         .map(Disabled::reason)
                         .distinct()
                         .collect(Collectors.joining("; "));
-        return reasons.isEmpty() ? "its parameters are others" : reasons;
+        return reasons.isEmpty() ? "the action's parameters have changed" : reasons;
     }
 
     private static boolean concerns(Disabled disabled, Optional<Tree> received) {

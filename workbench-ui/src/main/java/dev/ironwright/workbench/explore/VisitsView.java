@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The tree of everything visited: the path is marked, a click goes there.
-///
-/// Steps without a branch stand below each other; only a branch indents.
+/// Displays the tree of visited states, indenting only at branches. A click jumps to a state.
 final class VisitsView extends VBox {
 
     private final ExploreViewModel model;
@@ -74,8 +72,8 @@ final class VisitsView extends VBox {
         var remove =
                 Buttons.icon(
                         Feather.TRASH_2,
-                        "Remove the selected state and all that was visited from it (Delete);"
-                                + " Ctrl+Z brings them back",
+                        "Remove the selected state and its descendants (Delete)."
+                                + " Ctrl+Z restores them.",
                         this::removeSelected);
         remove.setId("remove-branch");
         var head =
@@ -84,8 +82,8 @@ final class VisitsView extends VBox {
                         count,
                         Panes.spacer(),
                         remove,
-                        Buttons.icon(Feather.CHEVRONS_DOWN, "Unfold every branch", () -> unfold()),
-                        Buttons.icon(Feather.CHEVRONS_UP, "Fold all but the path", () -> fold()));
+                        Buttons.icon(Feather.CHEVRONS_DOWN, "Expand all branches", () -> unfold()),
+                        Buttons.icon(Feather.CHEVRONS_UP, "Collapse other branches", () -> fold()));
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("pane-head");
         return head;

@@ -17,20 +17,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Searches for the shortest way from the current state to a goal or a failure, in the background.
+/// Searches in the background for the shortest path from the current state to a goal or
+/// violation.
 public final class WayViewModel {
 
-    /// How the search stands.
+    /// The status of the shortest-path search.
     public sealed interface State {
 
         record Idle() implements State {}
 
-        /// It goes on.
-        ///
-        /// @param census how far it is; empty at first
+        /// The search is running. Its statistics are absent until the first progress report.
         record Searching(Aim aim, Optional<Census> census) implements State {}
 
-        /// It ended, and this is what came of it.
+        /// The search has ended, with a message for the user.
         record Told(String text, boolean found) implements State {}
     }
 
@@ -109,19 +108,21 @@ public final class WayViewModel {
                 if (from.depth() == 0) {
                     explore.scenario().wentOn(option(aim));
                 }
-                var what = violated.map(it -> it.property() + " is false").orElse(words(aim));
+                var what = violated.map(it -> it.property() + " is violated").orElse(words(aim));
                 state.set(new State.Told(reached(what, trace), true));
             }
             case Way.None(var census) ->
                     state.set(
                             new State.Told(
-                                    "From here, nothing leads to where %s: every state that follows was explored (%,d)."
+                                    ("No state where %s is reachable from here (states"
+                                                    + " explored: %,d).")
                                             .formatted(words(aim), census.distinct()),
                                     false));
             case Way.Unknown(var limit, var census) ->
                     state.set(
                             new State.Told(
-                                    "No way was found to where %s before the limit on %s: %,d states explored."
+                                    ("No state where %s was found before the search"
+                                                    + " stopped (%s limit, %,d states explored).")
                                             .formatted(
                                                     words(aim),
                                                     limit.name().toLowerCase(Locale.ROOT),
@@ -129,7 +130,7 @@ public final class WayViewModel {
                                     false));
             case Way.Failed(var mistake, var trace) -> {
                 trace.ifPresent(there -> append(from, there));
-                state.set(new State.Told("The model failed: " + mistake.what(), false));
+                state.set(new State.Told("Model error: " + mistake.what(), false));
             }
         }
     }
@@ -146,9 +147,9 @@ public final class WayViewModel {
 
     private static String reached(String what, Trace trace) {
         return switch (trace.transitions().size()) {
-            case 0 -> "Here already, %s.".formatted(what);
-            case 1 -> "One step on, %s.".formatted(what);
-            default -> "%d steps on, %s.".formatted(trace.transitions().size(), what);
+            case 0 -> "In the current state, %s.".formatted(what);
+            case 1 -> "After 1 step, %s.".formatted(what);
+            default -> "After %d steps, %s.".formatted(trace.transitions().size(), what);
         };
     }
 
@@ -165,8 +166,8 @@ public final class WayViewModel {
     static String words(Aim aim) {
         return switch (aim) {
             case Aim.Goal(var name) -> "the goal " + name + " is met";
-            case Aim.Failure(var claim) -> claim + " is false";
-            case Aim.AnyFailure _ -> "any claim is false";
+            case Aim.Failure(var claim) -> claim + " is violated";
+            case Aim.AnyFailure _ -> "a claim is violated";
         };
     }
 }

@@ -1,5 +1,5 @@
-/// Exploring by hand: the steps of a state to choose from, a tree of everything visited, shortest
-/// ways on, and scenarios to keep and to go on from.
+/// The Explore page: interactive stepping through a model, shortest-path searches and scenario
+/// files.
 @NullMarked
 package dev.ironwright.workbench.explore;
 

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The text of a file, with what an editor does not show and saving has to keep: the encoding, the
-/// byte order mark and the ends of the lines.
+/// A file's text with the encoding, byte order mark and line endings that saving must preserve.
 ///
-/// @param raw the characters as they are in the file, without the mark
-/// @param marked true when a byte order mark stands before them
+/// @param raw the text with its original line endings, without the byte order mark
+/// @param marked whether the file starts with a byte order mark
 public record FileText(String raw, Charset charset, boolean marked) {
 
     private static final String MARK = "\uFEFF";
@@ -112,7 +111,8 @@ public record FileText(String raw, Charset charset, boolean marked) {
             return exact;
         } catch (CharacterCodingException e) {
             throw new IOException(
-                    "the file is in %s, which lacks a character of the text; save a copy, which is in UTF-8"
+                    ("The file's encoding, %s, cannot represent this text. Save a"
+                                    + " copy, which uses UTF-8.")
                             .formatted(charset),
                     e);
         }

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Writes what the user asked for into new files. What is there already is replaced without a
-/// question only when this window wrote it and nobody has changed it since.
+/// Writes exported files. Overwriting a file requires confirmation unless this window wrote it
+/// and it has not changed since.
 public final class Outputs {
 
     private final Threads threads;
@@ -32,7 +32,7 @@ public final class Outputs {
         this.questions = questions;
     }
 
-    /// What to do when it is written, when it cannot be, and to ask for another place.
+    /// Callbacks for a successful write, a failed write and a request to choose another name.
     public record After(Runnable done, Consumer<Throwable> failed, Runnable elsewhere) {}
 
     /// Writes these texts in UTF-8, each to its file: all of them, or none when the user says no.
@@ -96,8 +96,12 @@ public final class Outputs {
                         one
                                 ? "Replace %s?".formatted(foreign.getFirst().getFileName())
                                 : "Replace %d files?".formatted(foreign.size()),
-                        "%s\n\n%s there already, with another text, which would be lost."
-                                .formatted(names, one ? "It is" : "They are"),
+                        "%s\n\n%s with different contents, which will be lost."
+                                .formatted(
+                                        names,
+                                        one
+                                                ? "This file already exists"
+                                                : "These files already exist"),
                         List.of(
                                 Answer.safe("Choose another name…", after.elsewhere()),
                                 Answer.harmful("Replace", () -> replace(wanted, after)))));

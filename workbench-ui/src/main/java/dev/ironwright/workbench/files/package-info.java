@@ -1,4 +1,4 @@
-/// Files of the user's: read with what an editor does not show, and never replaced unasked.
+/// Reads and writes user files, preserving their encoding and confirming overwrites.
 @NullMarked
 package dev.ironwright.workbench.files;
 

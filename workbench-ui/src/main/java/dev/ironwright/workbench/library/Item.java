@@ -6,18 +6,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/// Something in the library, or a heading over several.
+/// An entry or heading in the protocol library's tree.
 ///
-/// @param spec what names it on the command line; empty for a heading
-/// @param detail one sentence; may be empty
+/// @param spec the model's command-line name, or empty for a heading
+/// @param detail a one-sentence description, or empty
 public record Item(Kind kind, String spec, String title, String detail, List<Item> children) {
 
-    /// What it is.
+    /// The type of a library entry.
     public enum Kind {
         HEADING,
         PROTOCOL,
         BUG,
-        /// A protocol as it is, within bounds that have a name.
+        /// A protocol with a named set of bounds.
         CONFIGURATION,
         FILE
     }

@@ -16,7 +16,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// One line of the library: a name and, below it, one sentence that is cut where the room ends.
+/// Renders a library entry's name and its description, truncated to fit.
 final class LibraryCell extends TreeCell<Item> {
 
     private final Consumer<String> forget;

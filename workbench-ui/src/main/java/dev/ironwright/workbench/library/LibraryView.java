@@ -21,7 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The library at the left of the window. A click or Enter opens.
+/// The sidebar that lists built-in protocols and recent files. A click or Enter opens an entry.
 public final class LibraryView extends VBox {
 
     private final LibraryViewModel model;

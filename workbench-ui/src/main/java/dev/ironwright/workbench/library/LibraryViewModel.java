@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The library: built-in protocols with their seeded bugs and configurations, the files used last, and a search.
+/// Loads and filters the built-in protocols, their variants and the recently opened files.
 public final class LibraryViewModel {
 
     private static final String RECENT = "recent";

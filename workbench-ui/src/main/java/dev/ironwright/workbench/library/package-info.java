@@ -1,4 +1,4 @@
-/// What can be opened: the protocols that come with the workbench, and the files used last.
+/// The library sidebar, which lists built-in protocols and recently opened files.
 @NullMarked
 package dev.ironwright.workbench.library;
 

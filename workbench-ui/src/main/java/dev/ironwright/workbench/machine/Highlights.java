@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What of a state machine the trace lights up.
+/// The nodes and edges of a state machine diagram to highlight for a trace.
 ///
-/// @param visited the nodes that hosts come to
+/// @param visited the nodes that the trace visits
 /// @param taken the edges that the trace takes
 /// @param now the edges that the selected step takes
-/// @param here the hosts that are in each node after the selected step
+/// @param here the hosts in each node after the selected step
 record Highlights(
         Set<Integer> visited,
         Set<Integer> taken,

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The graph of a state machine; what the trace does is lit.
+/// Draws a state machine as a graph and highlights the current trace.
 final class MachineGraph extends Pane {
 
     private static final PseudoClass TAKEN = PseudoClass.getPseudoClass("taken");
@@ -143,7 +143,7 @@ final class MachineGraph extends Pane {
             var all = box.staying().stream().collect(Collectors.joining("\n"));
             Tooltip.install(
                     made,
-                    Buttons.tooltip("Happens here and changes nothing that is shown:\n" + all));
+                    Buttons.tooltip("Steps that leave the displayed fields unchanged:\n" + all));
         }
         return made;
     }

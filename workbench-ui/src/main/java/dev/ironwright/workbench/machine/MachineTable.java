@@ -15,15 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// A state machine as a table: in which state, which step leads where.
+/// Displays a state machine as a transition table.
 final class MachineTable extends TableView<MachineTable.Line> {
 
     private static final PseudoClass TAKEN = PseudoClass.getPseudoClass("taken");
     private Highlights highlights = Highlights.NOTHING;
 
-    /// A transition.
+    /// One row of the transition table.
     ///
-    /// @param edge its place among those of the machine; -1 where nothing changes
+    /// @param edge the index of the edge, or -1 for a self-loop
     record Line(int edge, String state, String step, String next) {}
 
     MachineTable() {
@@ -57,7 +57,7 @@ final class MachineTable extends TableView<MachineTable.Line> {
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
             for (var step : machine.nodes().get(i).staying()) {
-                lines.add(line(machine, -1, i, step, "the same"));
+                lines.add(line(machine, -1, i, step, "unchanged"));
             }
         }
         getItems().setAll(lines);

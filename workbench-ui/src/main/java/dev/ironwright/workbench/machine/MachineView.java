@@ -25,7 +25,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A host as a state machine: a graph, or a table where that could not be read.
+/// Displays a host's state machine as a graph, or as a table if it is too large to draw.
 public final class MachineView extends VBox {
 
     private final MachineViewModel model;
@@ -46,9 +46,9 @@ public final class MachineView extends VBox {
         var none =
                 new EmptyPane(
                         Feather.SHARE_2,
-                        "A host as a state machine",
-                        "After a run (F5): its states, which action or message leads from one to"
-                                + " another, and the way of the trace.");
+                        "No state machine yet",
+                        "Run a search (F5) to see each host's states and transitions,"
+                                + " with the current trace highlighted.");
         var body = new StackPane(zoom, table, none);
         VBox.setVgrow(body, Priority.ALWAYS);
         getChildren().setAll(head(save), remark, body);
@@ -80,7 +80,7 @@ public final class MachineView extends VBox {
         saving.setId("save-machine");
         subjects.setId("machine-host");
         subjects.setMinWidth(USE_PREF_SIZE);
-        subjects.setTooltip(Buttons.tooltip("One host, or all hosts of a role"));
+        subjects.setTooltip(Buttons.tooltip("Select a host, or all hosts of a role"));
         subjects.valueProperty()
                 .subscribe(now -> {
                     if (!filling && now != null) {
@@ -88,7 +88,7 @@ public final class MachineView extends VBox {
                     }
                 });
         fields.setId("machine-fields");
-        fields.setTooltip(Buttons.tooltip("States that are equal in these fields are one"));
+        fields.setTooltip(Buttons.tooltip("Select the fields that distinguish states"));
         remark.getStyleClass().add("machine-remark");
         remark.textProperty().subscribe(text -> Panes.show(remark, !text.isEmpty()));
         var head =
@@ -97,13 +97,13 @@ public final class MachineView extends VBox {
                         subjects,
                         fields,
                         Panes.spacer(),
-                        Buttons.icon(Feather.ZOOM_OUT, "Smaller (Ctrl and wheel)", zoom::smaller),
-                        Buttons.icon(Feather.ZOOM_IN, "Larger (Ctrl and wheel)", zoom::larger),
-                        Buttons.icon(Feather.MAXIMIZE, "All of it at once", zoom::fit),
+                        Buttons.icon(Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", zoom::smaller),
+                        Buttons.icon(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", zoom::larger),
+                        Buttons.icon(Feather.MAXIMIZE, "Zoom to fit", zoom::fit),
                         saving,
                         Buttons.icon(
                                 Feather.TERMINAL,
-                                "Copy the command that saves this as a drawing",
+                                "Copy the command that exports this graph",
                                 () -> CopyField.copy(model.command())));
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("machine-tools");

@@ -7,6 +7,7 @@ import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.invariants.report.diagram.FileFormats.WalkedMachine;
 import dev.ironwright.invariants.report.machine.Machines;
 import dev.ironwright.invariants.report.machine.TracePath;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -18,10 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The hosts of what was searched last as state machines. Reads the tables when somebody looks.
+/// Derives each host's state machine from the last search, once a view of it becomes visible.
 public final class MachineViewModel {
 
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final ReadOnlyBooleanWrapper working = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<List<String>> subjects =
             new ReadOnlyObjectWrapper<>(List.of());
@@ -37,11 +38,8 @@ public final class MachineViewModel {
     private int selected;
     private int watchers;
 
-    /// Answers to older questions are not shown.
-    private int asked;
-
     public MachineViewModel(Threads threads) {
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
         drawn.subscribe(this::light);
     }
 
@@ -70,7 +68,7 @@ public final class MachineViewModel {
         model = spec;
         report = searched;
         machines = Optional.empty();
-        asked++;
+        job.drop();
         working.set(false);
         subjects.set(List.of());
         drawn.set(Optional.empty());
@@ -89,7 +87,7 @@ public final class MachineViewModel {
         highlights.set(Highlights.of(path, step));
     }
 
-    /// Says that one view more, or less, is looked at.
+    /// Records that a view became visible or hidden.
     void watch(boolean shown) {
         watchers += shown ? 1 : -1;
         read();
@@ -138,15 +136,12 @@ public final class MachineViewModel {
     }
 
     private void ask(Threads.Task<Runnable> task) {
-        int number = ++asked;
         working.set(true);
-        threads.ask(
+        job.start(
                 task,
-                answer -> {
-                    if (number == asked) {
-                        working.set(false);
-                        answer.run();
-                    }
+                update -> {
+                    working.set(false);
+                    update.run();
                 });
     }
 
@@ -158,13 +153,15 @@ public final class MachineViewModel {
         select(selected);
     }
 
-    /// What there is to say of how much was searched; empty when it was everything.
+    /// Returns a warning if the graph may be incomplete, or an empty string.
     String remark() {
         return report.filter(it -> !it.exploredAll())
-                .map(_ -> "The search ended early: there may be more")
+                .map(_ -> "The search ended early, so the graph may be incomplete")
                 .or(() ->
                         report.filter(it -> it.symmetry().reduced() || it.partialOrder().reduced())
-                                .map(_ -> "The search was reduced: there may be more"))
+                                .map(_ ->
+                                        "The search used reductions, so the graph may be"
+                                                + " incomplete"))
                 .orElse("");
     }
 

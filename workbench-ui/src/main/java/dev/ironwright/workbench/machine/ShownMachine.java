@@ -7,10 +7,10 @@ import dev.ironwright.invariants.report.machine.StateMachine;
 import java.util.List;
 import java.util.Optional;
 
-/// A state machine as it is shown.
+/// A state machine prepared for display.
 ///
-/// @param known the fields to choose from
-/// @param diagram empty when a graph of it could not be read: then it is a table
+/// @param known the state fields that the user can select
+/// @param diagram the graph layout, or empty if the machine is too large to draw
 record ShownMachine(StateMachine machine, List<String> known, Optional<StateDiagram> diagram) {
 
     /// A node names the hosts that are in it on a line of this length.

@@ -1,4 +1,4 @@
-/// A host as a state machine, with the way that the trace takes through it.
+/// Views of a host's state machine, with the current trace highlighted.
 @NullMarked
 package dev.ironwright.workbench.machine;
 

@@ -18,7 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The pages of the manual. They are written as Markdown, and shown by a browser.
+/// Converts the bundled Markdown manual to HTML for display in a browser.
 public final class Manual {
 
     /// The pages by name, in the order in which one would read them.
@@ -35,6 +35,7 @@ public final class Manual {
                     "key-value",
                     "failures",
                     "recovery",
+                    "operations",
                     "conform",
                     "spark",
                     "build",
@@ -58,7 +59,7 @@ public final class Manual {
 
     private final Source source;
 
-    /// Where the files under `docs/` come from.
+    /// Opens a manual file by its name relative to `docs/`.
     @FunctionalInterface
     public interface Source {
         InputStream open(String name) throws IOException;
@@ -73,7 +74,7 @@ public final class Manual {
         return new Manual(name -> {
             var file = Manual.class.getResourceAsStream("pages/" + name);
             if (file == null) {
-                throw new FileNotFoundException("the program has no manual: page=" + name);
+                throw new FileNotFoundException("This build is missing the manual page" + name);
             }
             return file;
         });
@@ -124,7 +125,8 @@ public final class Manual {
                 .formatted(page, links);
     }
 
-    /// Leads to other pages of the manual; what leads to files of the project is text alone.
+    /// Rewrites links between manual pages to HTML, and turns links to other files into plain
+    /// text.
     private static final class Links extends AbstractVisitor {
 
         @Override

@@ -1,4 +1,4 @@
-/// The manual, as a browser shows it.
+/// Renders the bundled manual as HTML.
 @NullMarked
 package dev.ironwright.workbench.manual;
 

@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// The strip of notices at the top of the window; it takes no room while there are none.
+/// Displays dismissible notifications at the top of the window.
 public final class NoticesView extends VBox {
 
     private final NoticesViewModel model;

@@ -6,17 +6,15 @@ import javafx.collections.ObservableList;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/// What the user has to be told: faults of the workbench, files that cannot be written.
-///
-/// Nothing that is thrown is swallowed: what nobody handles ends here.
+/// Holds the most recent notifications, including all otherwise unhandled exceptions.
 public final class NoticesViewModel {
 
-    /// One thing to be told.
+    /// A notification for the user.
     ///
-    /// @param details what a bug report needs; may be empty
+    /// @param details a stack trace for bug reports, or empty
     public record Notice(Kind kind, String text, String details) {}
 
-    /// How bad it is.
+    /// The severity of a notification.
     public enum Kind {
         INFORMATION,
         FAULT

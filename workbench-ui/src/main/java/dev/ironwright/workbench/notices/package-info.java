@@ -1,4 +1,4 @@
-/// What went wrong outside of any pane, said in a strip that waits to be dismissed.
+/// Dismissible error and status notifications.
 @NullMarked
 package dev.ironwright.workbench.notices;
 

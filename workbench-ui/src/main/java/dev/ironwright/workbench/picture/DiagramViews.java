@@ -10,7 +10,8 @@ import javafx.beans.value.ObservableValue;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What can be chosen instead of a sequence diagram.
+/// Creates the alternatives to the sequence diagram: state machine, custom picture and client
+/// history.
 public final class DiagramViews {
 
     private DiagramViews() {}

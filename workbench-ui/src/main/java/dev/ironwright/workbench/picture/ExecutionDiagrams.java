@@ -8,7 +8,8 @@ import dev.ironwright.workbench.services.Threads;
 import java.util.List;
 import java.util.Optional;
 
-/// What is drawn of an execution beside its sequence diagram.
+/// Keeps the state machine, custom picture and client history in sync with a trace's selected
+/// state.
 public final class ExecutionDiagrams {
 
     private final MachineViewModel machine;
@@ -21,17 +22,14 @@ public final class ExecutionDiagrams {
         histories = new PictureViewModel(StateDrawings.HISTORY, threads);
     }
 
-    /// The hosts of what was searched last as state machines.
     public MachineViewModel machine() {
         return machine;
     }
 
-    /// The states as the author of the protocol has drawn them.
     PictureViewModel pictures() {
         return pictures;
     }
 
-    /// What clients have seen until each state.
     PictureViewModel histories() {
         return histories;
     }
@@ -46,7 +44,6 @@ public final class ExecutionDiagrams {
         histories.show(Optional.of(instance), trace.states(), place);
     }
 
-    /// Draws nothing.
     public void clear() {
         machine.follow(Optional.empty());
         pictures.show(Optional.empty(), List.of(), 0);

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Draws with shapes of the window, which are sharp at any size.
+/// A [Pen] that draws with JavaFX shapes, which stay sharp at any zoom level.
 final class JavaFxPen implements Pen {
 
     private final Pane pane;

@@ -17,7 +17,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A drawing of the selected state.
+/// Displays a zoomable drawing of the selected state, with an export button.
 final class PictureView extends StackPane {
 
     private static final double LARGEST = 2.5;

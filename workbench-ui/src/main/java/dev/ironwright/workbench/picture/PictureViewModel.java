@@ -3,6 +3,7 @@ package dev.ironwright.workbench.picture;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.picture.StateDrawings.Drawn;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -13,12 +14,11 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import java.util.List;
 import java.util.Optional;
 
-/// The drawings of the states of an execution. They are made in the background, and only while somebody
-/// looks.
+/// Draws a trace's states in the background, but only while their view is visible.
 final class PictureViewModel {
 
     private final StateDrawings kind;
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<Drawn>> drawn =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -29,12 +29,9 @@ final class PictureViewModel {
     private boolean watched;
     private boolean current = true;
 
-    /// Answers to older questions are not shown.
-    private int asked;
-
     PictureViewModel(StateDrawings kind, Threads threads) {
         this.kind = kind;
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
     }
 
     /// True when there is something to draw.
@@ -53,7 +50,7 @@ final class PictureViewModel {
         states = all;
         selected = place;
         current = false;
-        asked++;
+        job.drop();
         known.set(of.filter(it -> kind.isThere(it, all)).isPresent());
         if (!known.get()) {
             diagrams = List.of();
@@ -62,7 +59,6 @@ final class PictureViewModel {
         draw();
     }
 
-    /// Shows this state of the execution.
     void select(int place) {
         selected = place;
         if (current) {
@@ -70,7 +66,7 @@ final class PictureViewModel {
         }
     }
 
-    /// Says whether somebody looks.
+    /// Records whether the view is visible.
     void watch(boolean now) {
         watched = now;
         draw();
@@ -81,16 +77,13 @@ final class PictureViewModel {
             return;
         }
         current = true;
-        int mine = asked;
         var model = instance.orElseThrow();
         var all = states;
-        threads.ask(
+        job.start(
                 () -> kind.all(model, all),
-                answer -> {
-                    if (mine == asked) {
-                        diagrams = answer;
-                        update();
-                    }
+                result -> {
+                    diagrams = result;
+                    update();
                 });
     }
 

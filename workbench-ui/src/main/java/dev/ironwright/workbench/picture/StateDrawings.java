@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// What can be drawn of each state of an execution.
+/// The kinds of drawing available for each state of a trace.
 enum StateDrawings {
-    /// As the author of the protocol says.
+    /// The custom picture defined by the model.
     PICTURE {
         @Override
         boolean isThere(Instance instance, List<GlobalState> states) {
@@ -37,7 +37,7 @@ enum StateDrawings {
                     .toList();
         }
     },
-    /// The operations of clients until then.
+    /// The history of client operations up to the state.
     HISTORY {
         @Override
         boolean isThere(Instance instance, List<GlobalState> states) {
@@ -63,10 +63,7 @@ enum StateDrawings {
         }
     };
 
-    /// A drawing of a state.
-    ///
-    /// @param drawing gives it in these colours
-    /// @param exported the same for others
+    /// A drawing of one state, as a function of the theme's colours and in exportable form.
     record Drawn(Function<PictureColours, Drawing> drawing, Exported<?> exported) {}
 
     abstract boolean isThere(Instance instance, List<GlobalState> states);

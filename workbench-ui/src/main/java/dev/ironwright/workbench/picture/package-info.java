@@ -1,6 +1,5 @@
-/// What can be drawn of an execution beside its sequence diagram: its states as the author of the
-/// protocol has drawn them, what clients have seen, and its hosts as state machines. Start at
-/// [dev.ironwright.workbench.picture.ExecutionDiagrams].
+/// Per-state trace diagrams: model-defined pictures, client histories and state machines. The
+/// entry point is [dev.ironwright.workbench.picture.ExecutionDiagrams].
 @NullMarked
 package dev.ironwright.workbench.picture;
 

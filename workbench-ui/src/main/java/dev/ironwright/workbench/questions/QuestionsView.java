@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// A question over the window, which waits behind it. Escape cancels.
+/// A modal confirmation dialog drawn over the window. Escape cancels it.
 public final class QuestionsView extends StackPane {
 
     private final QuestionsViewModel model;

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/// What has to be answered before the window goes on, one question after the other.
+/// Queues modal confirmation dialogs and presents them one at a time.
 public final class QuestionsViewModel {
 
-    /// A question. It can always be left without an answer, and then nothing is done.
+    /// The contents of a confirmation dialog. Cancelling is always possible and has no effect.
     ///
-    /// @param answers the one that is meant most often first
+    /// @param answers the buttons, most likely choice first
     public record Question(String title, String text, List<Answer> answers) {
         public Question {
             answers = List.copyOf(answers);
         }
     }
 
-    /// A button that says what it does.
+    /// A dialog button and its action.
     ///
-    /// @param harmful true when something is lost by it
+    /// @param harmful whether the action discards data
     public record Answer(String words, boolean harmful, Runnable action) {
 
         public static Answer safe(String words, Runnable action) {

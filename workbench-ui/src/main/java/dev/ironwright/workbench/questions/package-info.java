@@ -1,4 +1,4 @@
-/// What the window asks before it goes on.
+/// Modal confirmation dialogs.
 @NullMarked
 package dev.ironwright.workbench.questions;
 

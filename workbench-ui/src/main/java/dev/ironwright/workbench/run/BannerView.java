@@ -21,7 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// The verdict in words, coloured by its kind; always in sight.
+/// Displays the current status or verdict above the page, coloured by severity.
 public final class BannerView extends HBox {
 
     /// Warnings that need more height than this scroll.

@@ -11,7 +11,7 @@ import javafx.beans.value.ObservableValue;
 
 import java.util.Optional;
 
-/// What the banner over the pages says: how the run stands, or what to do next.
+/// Computes the status banner: search progress, the verdict, or a hint on what to do next.
 public final class BannerViewModel {
 
     private final ObjectBinding<Banner> words;
@@ -56,15 +56,15 @@ public final class BannerViewModel {
             case RunState.Crashed(var subject, CheckpointException why) ->
                     new Banner(
                             Mood.BAD,
-                            subject.name() + " cannot be kept, or go on",
+                            subject.name() + ": cannot save or resume the checkpoint",
                             String.valueOf(why.getMessage()),
                             "");
             case RunState.Crashed(var subject, var thrown) ->
                     new Banner(
                             Mood.BAD,
-                            "The search of " + subject.name() + " broke down",
-                            "This is a fault of the workbench, not of your model. Please report"
-                                    + " it.",
+                            "The search of " + subject.name() + " crashed",
+                            "This is a bug in Ironwright, not in your model. Please"
+                                    + " report it.",
                             thrown.toString());
         };
     }
@@ -81,8 +81,7 @@ public final class BannerViewModel {
                 ? new Banner(
                         Mood.NEUTRAL,
                         opened + " is ready",
-                        "Press F5 to explore every state it reaches within the bounds at the"
-                                + " right.",
+                        "Press F5 to check every reachable state within the bounds.",
                         "")
                 : new Banner(Mood.NEUTRAL, opened + " cannot run yet", hindrance, "");
     }
@@ -111,7 +110,7 @@ public final class BannerViewModel {
         return new Banner(
                 Mood.NEUTRAL,
                 "Before your last changes: " + summary.headline(),
-                "Run again to know what is true now.",
+                "Run again to update the result.",
                 summary.evidence());
     }
 }

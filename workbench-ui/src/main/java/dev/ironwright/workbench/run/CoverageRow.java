@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// One line of the coverage: an action, or a claim.
+/// The coverage statistics of one action or claim.
 ///
-/// @param enabled how often it could happen, or for a claim how many tuples it was asked about
-/// @param fresh how often it led to a new state; empty for a claim
-/// @param reasons why it was skipped, the commonest reason first
-/// @param idle true when it never happened, or was never asked: then it says nothing
+/// @param enabled how often the action was enabled, or the claim was evaluated
+/// @param fresh how often the action led to a new state; empty for a claim
+/// @param reasons why the action was disabled, most frequent reason first
+/// @param idle whether the action was never enabled, or the claim never evaluated
 public record CoverageRow(
         String kind, String name, String enabled, String fresh, String reasons, boolean idle) {
 
@@ -51,7 +51,7 @@ public record CoverageRow(
                 claim.claim(),
                 Words.count(claim.tuples()),
                 "",
-                mute ? "never asked: there was nothing to judge" : "",
+                mute ? "never evaluated: no matching arguments" : "",
                 mute);
     }
 

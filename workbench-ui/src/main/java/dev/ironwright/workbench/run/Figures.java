@@ -10,12 +10,12 @@ import java.util.Optional;
 /// Formats the statistics of a search.
 public final class Figures {
 
-    /// A figure with its name and what it means.
+    /// A formatted statistic with its label and tooltip.
     public record Figure(String name, String value, String meaning) {}
 
     private Figures() {}
 
-    /// The figures of this state; dashes before the first photograph.
+    /// Returns the statistics, with dashes until the first progress report.
     public static List<Figure> of(RunState state) {
         return switch (state) {
             case RunState.Running(_, _, var latest) ->
@@ -33,7 +33,7 @@ public final class Figures {
                 new Figure(
                         "Distinct states",
                         census.map(c -> Words.count(c.distinct())).orElse("–"),
-                        "Different states found so far, the initial ones included."),
+                        "Distinct states found so far, including initial states."),
                 new Figure(
                         "Generated",
                         census.map(c -> Words.count(c.generated())).orElse("–"),
@@ -42,11 +42,11 @@ public final class Figures {
                 new Figure(
                         "Queue",
                         census.map(c -> Words.count(c.queued())).orElse("–"),
-                        "States that were found and not yet expanded. It falls towards the end."),
+                        "States that have been found but not yet expanded."),
                 new Figure(
                         "Depth",
                         census.map(c -> Words.count(c.depth())).orElse("–"),
-                        "Levels of the search; the initial states are level 1."),
+                        "Search depth. Initial states have depth 1."),
                 new Figure(
                         "Rate",
                         census.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
@@ -58,6 +58,6 @@ public final class Figures {
                 new Figure(
                         "Time",
                         census.map(c -> Words.duration(c.elapsed())).orElse("–"),
-                        "Since the search began."));
+                        "Time elapsed since the search started."));
     }
 }

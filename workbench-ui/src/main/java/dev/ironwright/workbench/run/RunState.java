@@ -5,28 +5,24 @@ import dev.ironwright.explorer.Report;
 
 import java.util.Optional;
 
-/// Where a run stands.
+/// The lifecycle state of a search started from the window.
 public sealed interface RunState {
 
-    /// Nothing was run since the model was opened.
+    /// No search has run since the model was opened.
     record Idle() implements RunState {}
 
-    /// The search goes on.
-    ///
-    /// @param latest the newest photograph; empty until the first arrives
+    /// The search is in progress; `latest` is its most recent progress report, if any.
     record Running(Subject subject, Pace pace, Optional<Progress.Snapshot> latest)
             implements RunState {}
 
-    /// The search ended with a verdict.
-    ///
-    /// @param latest the last photograph before the end; empty when it took no time
+    /// The search ended with a verdict; `latest` is its last progress report, if any.
     record Finished(Subject subject, Report report, Optional<Progress.Snapshot> latest)
             implements RunState {}
 
-    /// Something was thrown that should not have been: a fault of the workbench, not of the model.
+    /// The search threw an exception that the model did not cause.
     record Crashed(Subject subject, Throwable thrown) implements RunState {}
 
-    /// What was asked of a running search.
+    /// Whether an active search is running, paused or stopping.
     enum Pace {
         GOING,
         PAUSED,

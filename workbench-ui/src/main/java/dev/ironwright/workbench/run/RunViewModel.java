@@ -16,7 +16,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 import java.util.Optional;
 
-/// Runs one exploration at a time and says how it is going. Holds no nodes; needs no toolkit.
+/// Starts, pauses and stops one search at a time, and exposes its progress and result.
 public final class RunViewModel {
 
     private final Services.Check check;

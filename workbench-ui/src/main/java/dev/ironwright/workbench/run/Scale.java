@@ -2,7 +2,7 @@ package dev.ironwright.workbench.run;
 
 import java.util.Locale;
 
-/// Round numbers for the axes of a chart.
+/// Chooses and formats round values for chart axes.
 final class Scale {
 
     private Scale() {}

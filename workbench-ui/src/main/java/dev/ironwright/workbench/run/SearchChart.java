@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/// The search over time: distinct states and queue on the left scale, depth on the right one.
+/// Plots a search over time: distinct states and queue size on the left axis, depth on the
+/// right.
 final class SearchChart extends Region {
 
     private static final double LEFT = 64;

@@ -5,12 +5,10 @@ import dev.ironwright.explorer.Census;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a search went over time, in a bounded number of points.
-///
-/// When there are too many, every other one goes, so that old times are as dense as new ones.
+/// A bounded time series of search statistics. When full, it drops every second sample.
 public final class SearchHistory {
 
-    /// One photograph of the search.
+    /// The search statistics at one point in time.
     public record Point(double seconds, long distinct, long queued, int depth) {
 
         static Point of(Census census) {
@@ -27,7 +25,7 @@ public final class SearchHistory {
     private final List<Point> points = new ArrayList<>();
     private double spacing;
 
-    /// Adds a photograph unless it is too close to the one before.
+    /// Adds a sample unless it is too close to the previous one.
     void add(Census census) {
         var point = Point.of(census);
         if (points.isEmpty() || point.seconds() - points.getLast().seconds() >= spacing) {
@@ -38,7 +36,7 @@ public final class SearchHistory {
         }
     }
 
-    /// Adds the last photograph, which is always shown.
+    /// Adds the final sample unconditionally.
     void end(Census census) {
         points.add(Point.of(census));
     }
@@ -48,7 +46,6 @@ public final class SearchHistory {
         spacing = 0;
     }
 
-    /// The photographs in the order taken.
     public List<Point> points() {
         return List.copyOf(points);
     }

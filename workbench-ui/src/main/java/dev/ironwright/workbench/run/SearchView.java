@@ -25,7 +25,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The search: its figures, how they went over time, and what it covered.
+/// The Search page: statistics, a progress chart, coverage and analysis tabs.
 public final class SearchView extends VBox {
 
     private final List<Label> values = new ArrayList<>();
@@ -37,9 +37,9 @@ public final class SearchView extends VBox {
         var none =
                 new EmptyPane(
                         Feather.ACTIVITY,
-                        "Nothing has been searched",
-                        "Press F5 to run. States, queue and depth are drawn here while the search"
-                                + " goes on.");
+                        "No search yet",
+                        "Press F5 to run a search. This chart plots its state count,"
+                                + " queue size and depth.");
         var body = new SplitPane(new StackPane(chart, none), tabs(model, others));
         body.setOrientation(Orientation.VERTICAL);
         Panes.startPositions(body, 0.5);
@@ -70,9 +70,10 @@ public final class SearchView extends VBox {
 
     private static HBox commandLine(ReadOnlyStringWrapper command) {
         var field =
-                CopyField.line(command, "Does the same as this run, from the project's folder.");
+                CopyField.line(
+                        command, "Runs the same check in a terminal, from the project folder.");
         HBox.setHgrow(field, Priority.ALWAYS);
-        var line = new HBox(10, Panes.heading("On the command line"), field);
+        var line = new HBox(10, Panes.heading("Equivalent command"), field);
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("command-line");
         command.subscribe(text -> Panes.show(line, !text.isEmpty()));

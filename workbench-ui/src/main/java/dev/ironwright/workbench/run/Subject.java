@@ -13,12 +13,12 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
 
-/// The subject of a run: an instance with its plan and the command that does the same.
+/// The input to a search: a model instance, its search plan and the equivalent command line.
 ///
-/// @param spec what names the model on the command line
-/// @param model the model as it was compiled for this run; the editor may have moved on
-/// @param command the command line that does the same; empty when there is none
-/// @param after the execution from which it goes on; empty from the initial states
+/// @param spec the model's command-line name
+/// @param model the model as compiled for this search, unaffected by later edits
+/// @param command the equivalent command line, or empty if there is none
+/// @param after the trace to continue, or empty to start from the initial states
 public record Subject(
         String spec,
         Loaded model,

@@ -1,5 +1,4 @@
-/// A run: how it is going, how it ended and in what words, what it covered, which command does the
-/// same.
+/// The Search page and status banner, which show a search's progress, verdict and coverage.
 @NullMarked
 package dev.ironwright.workbench.run;
 

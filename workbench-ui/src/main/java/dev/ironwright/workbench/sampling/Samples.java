@@ -24,7 +24,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Estimates and random walks of what is open.
+/// Runs size estimation, simulation, mutation testing, code generation and trace reduction in
+/// the background, each with its own view model.
 public final class Samples {
 
     private final SamplingViewModel size;
@@ -43,12 +44,10 @@ public final class Samples {
         steps = new SamplingViewModel(threads);
     }
 
-    /// Whether claims notice mistakes.
     public SamplingViewModel mutants() {
         return mutants;
     }
 
-    /// The implementation, as files.
     public SamplingViewModel code() {
         return code;
     }
@@ -58,17 +57,14 @@ public final class Samples {
         return steps;
     }
 
-    /// How many states there are.
     public SamplingViewModel size() {
         return size;
     }
 
-    /// Random walks.
     public SamplingViewModel walks() {
         return walks;
     }
 
-    /// How to walk.
     public WalkFormViewModel form() {
         return form;
     }

@@ -18,7 +18,8 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// The tabs of the estimate and of the walks, each of which comes to the front when it is asked.
+/// Creates a tab for each analysis, such as simulation. A tab is selected when its analysis
+/// starts.
 public final class SamplingTabs {
 
     private SamplingTabs() {}
@@ -33,8 +34,8 @@ public final class SamplingTabs {
                 new EmptyPane(
                         Feather.BAR_CHART_2,
                         "How many states are there?",
-                        "Explores for ten seconds, or for the maximal time of the form, and says"
-                                + " how many states there are in all and what makes them many.");
+                        "Searches for ten seconds, or for Max time if set, then"
+                                + " estimates the size of the state space and its main causes.");
         var head = new HBox(8, button(estimate, "estimate-size"));
         return tab("Size", new SamplingView(model, head, none, open), model);
     }
@@ -51,23 +52,23 @@ public final class SamplingTabs {
         var none =
                 new EmptyPane(
                         Feather.SHUFFLE,
-                        "No walk was taken",
-                        "Random walks find what is not rare, however many states there are, and"
-                                + " prove nothing.");
+                        "No simulation yet",
+                        "Random simulation works for models of any size, but can miss"
+                                + " rare bugs.");
         var guided = new CheckBox("Guided");
         guided.setId("walk-guided");
         guided.setTooltip(
                 Buttons.tooltip(
-                        "Every other walk goes where walks went least often; else every step is as"
-                                + " likely as any other."));
+                        "Steers every second walk toward rarely taken steps. When"
+                                + " off, steps are chosen uniformly."));
         guided.selectedProperty().bindBidirectional(form.guidedProperty());
         var head = new HBox(8);
         head.getChildren().add(button(walk, "walk-at-random"));
         number(head, "Walks", form.walksProperty(), "", "walk-count");
-        number(head, "States of a walk, at most", form.depthProperty(), "", "walk-depth");
-        number(head, "Seed", form.seedProperty(), "any", "walk-seed");
+        number(head, "Max depth", form.depthProperty(), "", "walk-depth");
+        number(head, "Seed", form.seedProperty(), "random", "walk-seed");
         head.getChildren().add(guided);
-        return tab("Walks", new SamplingView(model, head, none, open), model);
+        return tab("Simulation", new SamplingView(model, head, none, open), model);
     }
 
     /// Whether claims notice mistakes.
@@ -79,9 +80,9 @@ public final class SamplingTabs {
         var none =
                 new EmptyPane(
                         Feather.SCISSORS,
-                        "Would the claims notice a mistake?",
-                        "Makes small mistakes in the model, one at a time, and says which claims"
-                                + " notice.");
+                        "Would the claims detect a bug?",
+                        "Mutation testing makes one small change to the model at a"
+                                + " time and reports which claims detect it.");
         var head = new HBox(8, button(mutate, "mutate"));
         return tab("Mutants", new SamplingView(model, head, none, open), model);
     }
@@ -95,9 +96,9 @@ public final class SamplingTabs {
         var none =
                 new EmptyPane(
                         Feather.PACKAGE,
-                        "The protocol as a program",
-                        "Generates a Maven project, and writes it when it answers as the model does"
-                                + " in everything that a search reaches.");
+                        "No implementation yet",
+                        "Generates a Maven project and tests it against every"
+                                + " explored transition before saving it.");
         var head = new HBox(8, button(generate, "generate"));
         return tab("Implementation", new SamplingView(model, head, none, open), model);
     }
@@ -112,8 +113,8 @@ public final class SamplingTabs {
                 new EmptyPane(
                         Feather.MINIMIZE_2,
                         "Are steps atomic?",
-                        "Takes the trace apart into single receives and sends, in a random order,"
-                                + " and moves those that commute until steps are whole again.");
+                        "Randomly interleaves the trace's sends and receives, then"
+                                + " reorders commuting events to restore atomic steps.");
         var head = new HBox(8, button(reduce, "reduce"));
         return tab("Atomic", new SamplingView(model, head, none, open), model);
     }

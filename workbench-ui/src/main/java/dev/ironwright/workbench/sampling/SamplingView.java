@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What to ask for above, how far it is, and what came of it below.
+/// Displays the controls, progress and report of a background analysis.
 public final class SamplingView extends VBox {
 
     private final VBox lines = new VBox();

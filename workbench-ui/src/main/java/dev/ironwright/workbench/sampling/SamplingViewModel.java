@@ -12,7 +12,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 
 import java.util.List;
 
-/// A question that is answered in the background, in lines of text, and can be cancelled.
+/// Runs one cancellable analysis in the background and holds its progress and report.
 public final class SamplingViewModel {
 
     private final BackgroundJob<String> job;

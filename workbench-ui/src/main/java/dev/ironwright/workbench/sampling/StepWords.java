@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Shows that single receives and sends of a trace, in a random order, do the same as atomic steps.
+/// Reports whether a random interleaving of a trace's sends and receives reduces to atomic
+/// steps.
 final class StepWords {
 
     private StepWords() {}
@@ -26,16 +27,17 @@ final class StepWords {
             return List.of(
                     Reason.of(
                             Style.CAUTION,
-                            "A trace of hosts that send and receive: " + refusal.get()),
+                            "This trace cannot be reduced to atomic steps: " + refusal.get()),
                     Reason.of(
                             Style.TEXT,
-                            "Reduction speaks of hosts that share nothing but packets."));
+                            "Reduction requires hosts that communicate only by messages."));
         }
         var log = Interleaving.of(trace, network, new SplittableRandom(seed));
         var text = new ReductionText(AnsiStyle.NONE);
         var breach = Obligation.breach(log);
         if (breach.isPresent()) {
-            return written(Reason.of(Style.BAD, "Refused"), text.lines(breach.get()));
+            return written(
+                    Reason.of(Style.BAD, "The trace is not reducible"), text.lines(breach.get()));
         }
         var reduced = Reduction.of(log);
         return written(

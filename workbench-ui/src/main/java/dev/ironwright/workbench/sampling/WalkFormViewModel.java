@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/// How to walk.
+/// The options for random simulation: number of walks, depth, seed and guidance.
 public final class WalkFormViewModel {
 
     private static final String WALKS = "1000";
@@ -28,17 +28,15 @@ public final class WalkFormViewModel {
         this.anySeed = anySeed;
     }
 
-    /// How many walks to take.
     public StringProperty walksProperty() {
         return walks;
     }
 
-    /// The states that a walk may have.
     public StringProperty depthProperty() {
         return depth;
     }
 
-    /// What the choices follow from; empty for another each time.
+    /// The random seed, or empty to choose one for each run.
     public StringProperty seedProperty() {
         return seed;
     }
@@ -55,7 +53,7 @@ public final class WalkFormViewModel {
         return new WalkPlan(
                 seed.get().isBlank() ? anySeed.getAsLong() : number("seed", seed),
                 Math.toIntExact(number("walks", walks)),
-                Math.toIntExact(number("length of a walk", depth)),
+                Math.toIntExact(number("max depth", depth)),
                 deadlock,
                 guided.get() ? WalkPlan.Choice.GUIDED : WalkPlan.Choice.UNIFORM);
     }
@@ -80,7 +78,7 @@ public final class WalkFormViewModel {
             return Math.toIntExact(Long.parseLong(text.get().strip().replace(",", "")));
         } catch (NumberFormatException | ArithmeticException _) {
             throw new IllegalArgumentException(
-                    "%s: a whole number up to %,d: %s"
+                    "%s: enter an integer up to %,d instead of '%s'"
                             .formatted(name, Integer.MAX_VALUE, text.get()));
         }
     }

@@ -1,4 +1,5 @@
-/// What is told of a protocol without exploring all of it: how many states it has, and random walks.
+/// The tabs for size estimation, simulation, mutation testing, code generation and trace
+/// reduction.
 @NullMarked
 package dev.ironwright.workbench.sampling;
 

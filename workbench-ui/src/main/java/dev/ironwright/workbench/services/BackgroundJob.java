@@ -6,26 +6,23 @@ import dev.ironwright.explorer.Progress;
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// A cancellable job in the background, of which only the latest run counts.
+/// A cancellable background job that delivers only its latest run's results. Restarting or
+/// dropping the job makes earlier runs stale: their progress, results and failures are ignored.
+/// All methods and callbacks run on the JavaFX thread.
 ///
-/// Starting it again or dropping it makes the earlier run stale: its progress and its answer are
-/// ignored. Everything but the work itself happens on the fx thread.
-///
-/// @param <P> what the work reports on its way
+/// @param <P> the type of progress reports
 public final class BackgroundJob<P> {
 
     private final Threads threads;
     private Run<P> latest;
 
-    /// What is done in the background.
-    ///
-    /// @param <P> what it reports on its way
-    /// @param <R> its answer
+    /// A cancellable computation with progress reports of type `P` and a result of type `R`.
     @FunctionalInterface
     public interface Work<P, R> {
-        /// Works until it has an answer, or until `control` stops it.
+        /// Runs until it has a result or `control` stops it.
         R run(Control control, Consumer<P> progress) throws Exception;
     }
 
@@ -34,7 +31,7 @@ public final class BackgroundJob<P> {
         latest = new Run<>(_ -> {});
     }
 
-    /// The listener of a search that passes on how far it is, and nothing else.
+    /// Returns a search listener that forwards only progress snapshots.
     public static Progress.Listener snapshots(Consumer<? super Progress.Snapshot> progress) {
         return news -> {
             if (news instanceof Progress.Snapshot snapshot) {
@@ -43,11 +40,10 @@ public final class BackgroundJob<P> {
         };
     }
 
-    /// Starts a run. An earlier one becomes stale, but is not stopped.
+    /// Starts a run. An earlier run becomes stale, but is not stopped.
     ///
-    /// @param progress told the newest report, and not every one when they come fast
-    /// @param done told the answer, after the last report
-    /// @param failed told what the work threw
+    /// @param progress receives the latest report; intermediate reports may be skipped
+    /// @param done receives the result, after the last report
     public <R> void start(
             Work<P, R> work,
             Consumer<P> progress,
@@ -55,26 +51,50 @@ public final class BackgroundJob<P> {
             Consumer<Throwable> failed) {
         var run = new Run<>(progress);
         latest = run;
+        add(() -> work.run(run.control, report -> hear(run, report)), done, failed);
+    }
+
+    /// Starts a run that reports no progress. Earlier runs become stale.
+    public <R> void start(
+            Threads.Task<R> task, Consumer<? super R> done, Consumer<Throwable> failed) {
+        start((_, _) -> task.run(), _ -> {}, done, failed);
+    }
+
+    /// Starts a run that reports no progress and sends failures to [Threads#failed].
+    public <R> void start(Threads.Task<R> task, Consumer<? super R> done) {
+        start(task, done, threads.failed());
+    }
+
+    /// Adds a task to the latest run, so that both become stale together.
+    public <R> void add(
+            Threads.Task<R> task, Consumer<? super R> done, Consumer<Throwable> failed) {
+        var run = latest;
         threads.ask(
-                () -> work.run(run.control, report -> hear(run, report)),
-                answer -> end(run, () -> done.accept(answer)),
+                task,
+                result -> end(run, () -> done.accept(result)),
                 thrown -> end(run, () -> failed.accept(thrown)));
     }
 
-    /// Pauses, resumes or stops the latest run. A run that is stopped still answers with what it has
-    /// found.
+    /// Returns a test of whether the latest run is still current, for tasks whose side effects
+    /// must be recorded even when they are stale.
+    public BooleanSupplier stillCurrent() {
+        var run = latest;
+        return () -> run == latest;
+    }
+
+    /// Returns the latest run's control. A stopped run still delivers its partial result.
     public Control control() {
         return latest.control;
     }
 
-    /// Stops the latest run and ignores its answer.
+    /// Stops the latest run and ignores its result.
     public void drop() {
         latest.control.stop();
         latest = new Run<>(_ -> {});
     }
 
-    /// Called by the working thread. A fast job cannot flood the fx thread: one report waits there
-    /// at most.
+    /// Called on the worker thread. Queues at most one report, to avoid flooding the JavaFX
+    /// thread.
     private void hear(Run<P> run, P report) {
         if (run.unseen.getAndSet(report) == null) {
             threads.fx().execute(() -> tell(run));

@@ -5,7 +5,7 @@ import dev.ironwright.invariants.report.diagram.FileFormats;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Questions that only the user can answer. Not every platform of JavaFX can ask them.
+/// File dialogs and browser access, abstracted because headless JavaFX platforms lack them.
 public interface Choosers {
 
     /// A model file to open.

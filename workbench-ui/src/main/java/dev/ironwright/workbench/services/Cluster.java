@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// The generated servers of a protocol, running as processes of this machine.
-///
-/// Every call may take long, so none is made on the fx thread.
+/// A protocol's generated servers, running as local processes. Methods may block, so do not
+/// call them on the JavaFX thread.
 public interface Cluster extends AutoCloseable {
 
     /// Starts the servers of a model.
@@ -30,16 +29,15 @@ public interface Cluster extends AutoCloseable {
         }
     }
 
-    /// A server.
+    /// The status of one server process.
     ///
-    /// @param running false when its process has ended or was stopped
-    /// @param answers false while it starts
-    /// @param megabytes the memory of its process, or 0
-    /// @param lastWords what it printed before it ended
+    /// @param answers whether the server responds to status requests
+    /// @param megabytes its resident memory, or 0 if unknown
+    /// @param lastWords its last output before it exited
     record Server(
             String name, boolean running, boolean answers, long megabytes, String lastWords) {}
 
-    /// What clients see.
+    /// Throughput and latency as measured by the clients.
     record Traffic(long requestsPerSecond, double p50Millis, double p99Millis) {}
 
     /// All servers, in order.

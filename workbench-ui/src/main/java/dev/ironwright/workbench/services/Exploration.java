@@ -12,9 +12,8 @@ import dev.ironwright.invariants.scenario.Scenario;
 
 import java.util.List;
 
-/// A protocol within bounds, to be explored by hand, state by state.
-///
-/// Every call may take long, so none is made on the fx thread; several threads may call at once.
+/// Evaluates a model one state at a time, for interactive exploration. Methods are thread-safe
+/// and may block, so do not call them on the JavaFX thread.
 public interface Exploration {
 
     /// The initial states, in a fixed order.
@@ -35,12 +34,12 @@ public interface Exploration {
     /// The shortest way on from a state.
     PathFinder.Way way(GlobalState from, Aim aim, Control control, Progress.Listener listener);
 
-    /// What the claims say of a state, and of the step that led to it.
+    /// The result of evaluating all claims on a state and the step that led to it.
     ///
-    /// @param broken the claims that are false, each with the tuple that shows it
-    /// @param goals the goals that are met, by name
-    /// @param isFinal true when nothing more needs to happen
-    /// @param admitted false when a constraint keeps a search from going on from here
+    /// @param broken the violated claims, each with its violating arguments
+    /// @param goals the names of the satisfied goals
+    /// @param isFinal whether the model may terminate in this state
+    /// @param admitted false if a constraint prunes this state
     record Standing(
             List<StateClaims.Violation> broken,
             List<String> goals,
@@ -53,16 +52,16 @@ public interface Exploration {
         }
     }
 
-    /// What a shortest way is to lead to.
+    /// The target of a shortest-path search.
     sealed interface Aim {
 
-        /// A state that meets a goal.
+        /// A state that satisfies the named goal.
         record Goal(String name) implements Aim {}
 
-        /// A state or step of which a claim is false.
+        /// A state or step that violates the named claim.
         record Failure(String claim) implements Aim {}
 
-        /// A state or step of which any claim is false.
+        /// A state or step that violates any claim.
         record AnyFailure() implements Aim {}
     }
 }

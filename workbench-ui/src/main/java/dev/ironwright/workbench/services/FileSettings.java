@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 
-/// Settings in a file of the user's configuration folder.
-///
-/// A file that cannot be read or written costs the memory, not the window: it is reported once.
+/// Stores settings in the user's configuration folder. I/O errors are reported once and are not
+/// fatal.
 public final class FileSettings implements Settings {
 
     private final Path file;
@@ -71,7 +70,7 @@ public final class FileSettings implements Settings {
         values.setProperty(key, value);
         try {
             var text = new StringWriter();
-            values.store(text, "What the window of Ironwright remembers");
+            values.store(text, "Ironwright window settings");
             WholeFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             complain("written", e);
@@ -87,8 +86,9 @@ public final class FileSettings implements Settings {
         if (!complained) {
             complained = true;
             complaint.accept(
-                    "the settings cannot be %s: file=%s (%s); make it readable and writable to keep them"
-                            .formatted(verb, file, why));
+                    ("The settings file cannot be %s: %s (%s). Check the file and its"
+                                    + " permissions.")
+                            .formatted(verb, file, why.getMessage()));
         }
     }
 }

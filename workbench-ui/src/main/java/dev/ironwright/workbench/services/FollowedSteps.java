@@ -7,16 +7,16 @@ import dev.ironwright.protocols.model.Instance;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What running servers did, as far as it was followed through their model.
+/// A snapshot of the conformance check of a running cluster.
 ///
-/// @param instance the model as the servers run it, with the claims that were asked
-/// @param recent the last steps that it can do
-/// @param steps how many there were in all
-/// @param claims how many claims are asked
-/// @param asked the number of states of which the claims were asked
-/// @param behind how much older the last step is than the servers are; zero when nothing waits
-/// @param forgets true once more packets were sent than are remembered
-/// @param wrong a difference or a false claim, which ends it
+/// @param instance the model with the servers' bounds and the checked claims
+/// @param recent the most recent conforming steps
+/// @param steps the total number of steps checked
+/// @param claims the number of claims checked
+/// @param asked the number of states in which claims were evaluated
+/// @param behind how far checking lags behind the servers
+/// @param forgets whether old packets have been discarded
+/// @param wrong the mismatch or violation that ended the check, if any
 public record FollowedSteps(
         Instance instance,
         RecentSteps recent,

@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The generated implementation of a model, for reading.
+/// A model's generated source files, for display next to a trace.
 ///
-/// @param files all generated files
-/// @param methods where each action is implemented, by the action's name
+/// @param methods the location of each action's method, by action name
 public record Implementation(List<SourceFile> files, Map<String, Span> methods) {
 
     public Implementation {

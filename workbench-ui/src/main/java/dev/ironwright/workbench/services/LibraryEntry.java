@@ -6,19 +6,17 @@ import dev.ironwright.protocols.loader.Variant;
 
 import java.util.List;
 
-/// A protocol of the library, with its texts read.
+/// A built-in protocol as listed in the library.
 ///
-/// @param summary one sentence; may be empty
-/// @param variants its seeded bugs and its configurations
-/// @param tales its named scenarios
+/// @param summary a one-sentence description, or empty
+/// @param variants its seeded bugs and named configurations
+/// @param tales its bundled scenarios
 public record LibraryEntry(String name, String summary, List<Edition> variants, List<Tale> tales) {
 
-    /// The protocol with a seeded bug, or as it is within bounds that have a name.
+    /// A protocol variant: a seeded bug or a named set of bounds.
     public record Edition(String name, String story, boolean isBug) {}
 
-    /// A named scenario.
-    ///
-    /// @param name what names it on the command line
+    /// A bundled scenario with its command-line name, title and source text.
     public record Tale(String name, String title, String text) {}
 
     public LibraryEntry {

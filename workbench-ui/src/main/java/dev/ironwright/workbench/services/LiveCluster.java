@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// Generates and compiles the servers, unless that was done before, and starts them in a folder of their own.
+/// Runs a model's generated servers in a temporary folder, reusing cached builds.
 final class LiveCluster implements Cluster {
 
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -39,7 +39,7 @@ final class LiveCluster implements Cluster {
     private final Optional<Client> client;
     private final LogFollower follower;
 
-    /// No server outlives the workbench, however that ends.
+    /// A shutdown hook that stops the servers.
     private final Thread orphans;
 
     private final Object counting = new Object();
@@ -53,7 +53,7 @@ final class LiveCluster implements Cluster {
             Path folder, ServerProcesses processes, Optional<Client> client, LogFollower follower) {
         this.folder = folder;
         this.processes = processes;
-        orphans = new Thread(processes::close, "end the cluster");
+        orphans = new Thread(processes::close, "cluster-shutdown");
         this.client = client;
         this.follower = follower;
         Runtime.getRuntime().addShutdownHook(orphans);
@@ -185,9 +185,8 @@ final class LiveCluster implements Cluster {
         }
     }
 
-    /// One client: it asks, waits, and asks again while it is wanted. Where the model does not keep up
-    /// with the servers, it waits longer: nobody could see what they do, and their logs would fill the
-    /// disk.
+    /// Sends a client's next request, pausing while conformance checking lags so that unchecked
+    /// logs cannot fill the disk.
     private void askOn() {
         if (follower.isLate()) {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
@@ -265,7 +264,7 @@ final class LiveCluster implements Cluster {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         } catch (IOException e) {
             System.getLogger(LiveCluster.class.getName())
-                    .log(System.Logger.Level.DEBUG, "left behind: " + folder, e);
+                    .log(System.Logger.Level.DEBUG, "Could not delete " + folder, e);
         }
     }
 }

@@ -17,9 +17,8 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// Explores with the tables of the engine, which remember every step of a host that was once run.
-///
-/// The tables are for one thread at a time, hence the locks; a search has tables of its own.
+/// Implements [Exploration] with the model checker's transition caches. The caches are not
+/// thread-safe, so access is locked; shortest-path searches use their own.
 final class LiveExploration implements Exploration {
 
     private final Instance instance;

@@ -17,14 +17,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Optional;
 
-/// Follows what the servers of a cluster write down through their model, while they run, in a thread
-/// of its own.
+/// Tails a cluster's step logs on a dedicated thread and checks each step against the model.
 final class LogFollower implements AutoCloseable {
 
-    /// What a window can show, and what that takes.
+    /// Limits on the retained steps and packets.
     private static final Follower.Memory MEMORY = new Follower.Memory(2000, 20_000);
 
-    /// So many lines are followed before anybody else may look.
+    /// The number of log lines checked before the lock is released.
     private static final int AT_ONCE = 500;
 
     private static final long PAUSE_MILLIS = 100;
@@ -50,7 +49,7 @@ final class LogFollower implements AutoCloseable {
         this.chosen = chosen;
         this.folder = folder;
         this.hosts = hosts;
-        thread = Thread.ofPlatform().daemon().name("steps of the cluster").unstarted(this::run);
+        thread = Thread.ofPlatform().daemon().name("cluster-conformance").unstarted(this::run);
     }
 
     void start() {
@@ -60,7 +59,7 @@ final class LogFollower implements AutoCloseable {
     private void run() {
         try {
             while (goOn()) {
-                // Even then somebody else may look.
+                // Sleep even when behind, so that readers can acquire the lock.
                 Thread.sleep(isBehind() ? 1 : PAUSE_MILLIS);
             }
         } catch (InterruptedException _) {
@@ -77,7 +76,7 @@ final class LogFollower implements AutoCloseable {
     }
 
     private synchronized void leave() {
-        // Nobody reads on what the servers write.
+        // Pause the clients, because the logs are no longer consumed.
         late = true;
         try {
             if (course.isPresent()) {
@@ -110,7 +109,7 @@ final class LogFollower implements AutoCloseable {
                 : Duration.ofMillis(System.currentTimeMillis() - follower.time());
     }
 
-    /// True when the servers should be asked less, so that the model keeps up with them.
+    /// Returns whether clients should pause until checking catches up.
     boolean isLate() {
         return late;
     }
@@ -138,7 +137,8 @@ final class LogFollower implements AutoCloseable {
     synchronized Optional<FollowedSteps> now() throws IOException {
         if (failure.isPresent()) {
             throw new IOException(
-                    "The steps cannot be followed: " + failure.get().getMessage(), failure.get());
+                    "Cannot check the servers' step logs: " + failure.get().getMessage(),
+                    failure.get());
         }
         return course.map(it -> {
             var recent = it.follower.recent();
@@ -155,7 +155,6 @@ final class LogFollower implements AutoCloseable {
         });
     }
 
-    /// Ends the thread.
     @Override
     public void close() {
         thread.interrupt();

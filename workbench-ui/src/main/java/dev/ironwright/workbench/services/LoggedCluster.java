@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Servers that somebody else runs, or has run: there is only what they wrote down.
+/// A read-only cluster that was started externally and is observed through its step logs.
 final class LoggedCluster implements Cluster {
 
     private final LogFollower follower;
@@ -38,7 +38,7 @@ final class LoggedCluster implements Cluster {
 
     @Override
     public void stop(String server) {
-        throw new IllegalArgumentException("nobody here runs it: server=" + server);
+        throw new IllegalArgumentException("Cannot control the externally started server" + server);
     }
 
     @Override
@@ -53,12 +53,13 @@ final class LoggedCluster implements Cluster {
 
     @Override
     public CompletableFuture<String> ask(String request) {
-        return CompletableFuture.failedFuture(new IOException("nobody here answers"));
+        return CompletableFuture.failedFuture(
+                new IOException("Cannot send requests to externally started servers"));
     }
 
     @Override
     public void load(int clients, String request) {
-        // Nobody here answers.
+        // External servers cannot be sent requests.
     }
 
     @Override

@@ -15,7 +15,7 @@ import dev.ironwright.protocols.model.Instance;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What the window asks of the parts below it. Every call may take long: make it in the
+/// The back-end operations that the workbench depends on. All may block, so call them in the
 /// background.
 public record Services(
         Shelf shelf,
@@ -26,7 +26,7 @@ public record Services(
         Explore explore,
         Cluster.Starter cluster) {
 
-    /// The protocols that come with the workbench.
+    /// Lists the built-in protocols.
     @FunctionalInterface
     public interface Shelf {
         List<LibraryEntry> protocols();
@@ -46,13 +46,13 @@ public record Services(
         }
     }
 
-    /// Explores a protocol within bounds and decides all of its claims.
+    /// Model-checks a protocol and all of its claims.
     @FunctionalInterface
     public interface Check {
         LivenessReport check(ModelCheck request, Control control, Progress.Listener listener);
     }
 
-    /// Says what cannot happen in a state, and why.
+    /// Lists the actions that are disabled in a state, with their reasons.
     @FunctionalInterface
     public interface WhyNot {
         List<Disabled> in(Instance instance, GlobalState state);
@@ -64,7 +64,7 @@ public record Services(
         Implementation generate(Loaded model);
     }
 
-    /// Opens a protocol for exploring by hand.
+    /// Opens a model for interactive exploration.
     @FunctionalInterface
     public interface Explore {
         Exploration explore(Instance instance, Plan plan);

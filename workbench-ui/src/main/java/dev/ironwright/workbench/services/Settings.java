@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the window remembers from one start to the next.
+/// A key-value store for user preferences that persist across restarts.
 public interface Settings {
 
     Optional<String> get(String key);

@@ -3,14 +3,14 @@ package dev.ironwright.workbench.services;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// Where work happens.
+/// The executors for background work and UI updates.
 ///
-/// @param background for anything that may take long; may run several tasks at once
-/// @param fx the thread that owns properties and nodes
-/// @param failed told, on the fx thread, of whatever a task threw that nobody else handles
+/// @param background runs blocking tasks, possibly concurrently
+/// @param fx the JavaFX thread, which owns all properties and nodes
+/// @param failed receives unhandled task failures on the JavaFX thread
 public record Threads(Executor background, Executor fx, Consumer<Throwable> failed) {
 
-    /// A task that gives something, or throws.
+    /// A background computation that returns a result or throws.
     @FunctionalInterface
     public interface Task<T> {
         T run() throws Exception;

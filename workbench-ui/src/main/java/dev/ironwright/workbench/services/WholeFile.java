@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 
-/// Writes files whole or not at all: a full disk or a crash leaves the file as it was.
+/// Replaces files through a temporary copy, so that a full disk or a crash leaves the original
+/// intact. New files, and files in read-only folders, are written directly.
 public final class WholeFile {
 
     private WholeFile() {}
@@ -21,7 +22,7 @@ public final class WholeFile {
         }
         var real = file.toRealPath();
         if (!Files.isRegularFile(real) || !Files.isWritable(real)) {
-            throw new AccessDeniedException(file.toString(), null, "it cannot be written");
+            throw new AccessDeniedException(file.toString(), null, "not a writable file");
         }
         var folder = Objects.requireNonNull(real.getParent());
         if (!Files.isWritable(folder)) {

@@ -1,7 +1,5 @@
-/// What the window asks of everything else: models, checks, code, files, threads, remembered settings.
-///
-/// View-models get these through their constructors, so that their tests need no window, no disk
-/// and no thread.
+/// The workbench's access to models, checks, files, threads and settings. View models receive
+/// these services through their constructors, so tests can substitute them.
 @NullMarked
 package dev.ironwright.workbench.services;
 

@@ -5,10 +5,10 @@ import dev.ironwright.protocols.loader.Variant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds the lines of a text that a seeded bug put there.
+/// Locates the source lines that a seeded bug's patch added or changed.
 public final class ChangedLines {
 
-    /// Some whole lines, from 1, the last one inclusive.
+    /// An inclusive range of 1-based line numbers.
     public record Block(int first, int last) {}
 
     private ChangedLines() {}

@@ -2,17 +2,15 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.workbench.files.FileText;
 
-/// An edit conflict: another program has changed a file whose text in the editor must not be lost.
+/// A conflict between the editor's text and an external change to its file.
 public sealed interface Clash {
 
-    /// Both texts were changed.
-    ///
-    /// @param theirs what is on disk now
+    /// The file changed both in the editor and on disk; `theirs` is the version on disk.
     record Changed(FileText theirs) implements Clash {}
 
-    /// It was deleted, or has another name now.
+    /// The file was deleted or renamed.
     record Gone() implements Clash {}
 
-    /// It cannot be read any more.
+    /// The file is no longer readable.
     record Unreadable(String why) implements Clash {}
 }

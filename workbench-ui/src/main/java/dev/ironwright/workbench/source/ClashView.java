@@ -18,7 +18,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Optional;
 
-/// Above the text: what another program did to the file, and what can become of both texts.
+/// A bar above the editor that reports a conflicting external change and offers resolutions.
 final class ClashView extends VBox {
 
     private static final int MOST_ROWS = 12;
@@ -64,13 +64,14 @@ final class ClashView extends VBox {
     private static String words(OpenFile file, Clash clash) {
         return switch (clash) {
             case Clash.Changed _ ->
-                    "%s was changed by another program, and here too. Nothing is saved or run until you choose a text."
+                    ("Another program changed %s while you were editing it. Choose a"
+                                    + " version before saving or running.")
                             .formatted(file.shortName());
             case Clash.Gone _ ->
-                    "%s was deleted, or has another name now. Its text is still here."
+                    "%s was deleted or renamed. Save it again to keep the editor's text."
                             .formatted(file.shortName());
             case Clash.Unreadable(var why) ->
-                    "%s cannot be read any more (%s). Its text is still here."
+                    "%s is no longer readable (%s). Save your version under another name."
                             .formatted(file.shortName(), why);
         };
     }
@@ -83,9 +84,10 @@ final class ClashView extends VBox {
                 var show = button("show-difference", "Show the difference", () -> {});
                 show.setOnAction(_ -> differ(file, theirs.text()));
                 var mine = button("keep-mine", "Keep mine", () -> model.keepMine(file));
-                mine.setTooltip(Buttons.tooltip("Saving then replaces what is on disk now"));
+                mine.setTooltip(Buttons.tooltip("The next save will overwrite the file on disk"));
                 var take = button("take-theirs", "Take theirs", () -> model.takeTheirs(file));
-                take.setTooltip(Buttons.tooltip("Ctrl+Z in the text brings yours back"));
+                take.setTooltip(
+                        Buttons.tooltip("Load the file from disk. Ctrl+Z restores your version."));
                 answers.getChildren().addAll(show, mine, take, other);
             }
             case Clash.Gone _ ->

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.loader.Completion;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Renaming;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import java.util.List;
@@ -11,16 +12,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Completes and renames in the editor, with what the model looked like when it last compiled.
+/// Provides code completion and renaming across the open files and the model's other sources.
 final class CodeAssistance {
 
     private final OpenFiles files;
     private final Threads threads;
+    private final BackgroundJob<Void> job;
     private Optional<Loaded> lastReady = Optional.empty();
 
     CodeAssistance(OpenFiles files, Threads threads) {
         this.files = files;
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
     }
 
     void compiled(Loaded model) {
@@ -35,7 +38,11 @@ final class CodeAssistance {
     /// Finds the names that can stand at a place of a file.
     void complete(OpenFile file, int caret, Consumer<List<Completion>> then) {
         var texts = texts();
-        threads.ask(() -> Completion.at(texts, text(file, texts), caret), then, _ -> {});
+        job.start(() -> Completion.at(texts, text(file, texts), caret), then, _ -> {});
+    }
+
+    void cancelCompletion() {
+        job.drop();
     }
 
     /// Gives what stands at a place of a file another name in all files.
@@ -50,14 +57,15 @@ final class CodeAssistance {
                     var open = files.allProperty().get();
                     var elsewhere = changed.subList(open.size(), changed.size());
                     if (!file.textProperty().get().equals(before)) {
-                        refused.accept("The text has changed meanwhile.");
+                        refused.accept("The file changed during the rename. Try again.");
                     } else if (elsewhere.equals(texts.subList(open.size(), texts.size()))) {
                         for (int i = 0; i < open.size(); i++) {
                             open.get(i).textProperty().set(changed.get(i).text());
                         }
                         then.run();
                     } else {
-                        refused.accept("Other files say it, too: open their folder.");
+                        refused.accept(
+                                "Other files use this name. Open their folder to rename it.");
                     }
                 },
                 thrown -> refused.accept(String.valueOf(thrown.getMessage())));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Locale;
 
-/// The names that can stand at the caret, below it. The editor keeps the focus.
+/// The code completion popup. The editor keeps the keyboard focus while it is open.
 final class CompletionList extends ListView<Completion> {
 
     private static final double LINE = 24;
@@ -31,7 +31,6 @@ final class CompletionList extends ListView<Completion> {
     private @Nullable CodeArea area;
     private List<Completion> all = List.of();
     private int start;
-    private int asked;
 
     CompletionList(SourceViewModel model) {
         this.model = model;
@@ -100,14 +99,13 @@ final class CompletionList extends ListView<Completion> {
     }
 
     private void ask(CodeArea editor, OpenFile file) {
-        int mine = ++asked;
         int caret = editor.getCaretPosition();
         model.assistance()
                 .complete(
                         file,
                         caret,
                         found -> {
-                            if (mine == asked && editor.isFocused()) {
+                            if (editor.isFocused()) {
                                 area = editor;
                                 all = found;
                                 start = start(editor.getText(), caret);
@@ -158,7 +156,7 @@ final class CompletionList extends ListView<Completion> {
     }
 
     private void hide() {
-        asked++;
+        model.assistance().cancelCompletion();
         setVisible(false);
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Where the files of a copy go.
+/// Maps a model's source files to their paths in a copy, preserving the folder structure.
 public final class Copies {
 
     private Copies() {}

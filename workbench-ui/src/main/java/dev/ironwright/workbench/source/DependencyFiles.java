@@ -13,10 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Files that a model depends on and the editor does not write: a jar, a seeded bug's file,
-/// specifications beside the model.
+/// Detects changes to a model's dependencies outside the editor, such as jars and variant
+/// files.
 ///
-/// @param contents the size and time of each as one number; 0 when it cannot be read
+/// @param contents a hash of each file's size and modification time, or 0 if it is unreadable
 record DependencyFiles(Map<Path, Integer> contents) {
 
     static final DependencyFiles NOTHING = new DependencyFiles(Map.of());

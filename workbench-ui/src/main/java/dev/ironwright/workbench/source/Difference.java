@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The differences between two texts, line by line, with a little context.
+/// Computes a line-based diff of two texts, with two lines of context.
 final class Difference {
 
     private static final int AROUND = 2;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A text to be written, and what it may replace.
+/// A pending file write that applies only if no other program has changed the file.
 ///
-/// @param before what was on disk when the window looked last; empty when nothing was
+/// @param before the expected contents on disk, or empty if the file should not exist
 record Edit(OpenFile file, Optional<FileText> before, FileText now) {
 
     /// Writes all of them, or none when another program has changed a file since.

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds a text in the source, whatever its capitals. Escape closes it.
+/// The editor's case-insensitive find and replace bar. Escape closes it.
 final class FindBar extends HBox {
 
     private final Supplier<CodeBox> code;
@@ -34,7 +34,7 @@ final class FindBar extends HBox {
         Panes.show(this, false);
         field.setPromptText("Find in this file");
         field.setId("find-text");
-        other.setPromptText("Replace by");
+        other.setPromptText("Replace with");
         other.setId("replace-by");
         other.setOnAction(_ -> replace());
         HBox.setHgrow(other, Priority.ALWAYS);

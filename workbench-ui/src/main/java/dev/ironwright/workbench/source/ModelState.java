@@ -4,19 +4,19 @@ import dev.ironwright.protocols.loader.Loaded;
 
 import java.util.Optional;
 
-/// Whether the source is a model that can be run.
+/// The compilation status of the open model.
 public sealed interface ModelState {
 
-    /// Nothing is open.
+    /// No model is open.
     record None() implements ModelState {}
 
-    /// It is being read and compiled.
+    /// The model is being loaded and compiled.
     record Compiling() implements ModelState {}
 
-    /// It compiles; the text may have been edited since.
+    /// The model compiled successfully. Its source may have been edited since.
     record Ready(Loaded model) implements ModelState {}
 
-    /// It cannot be run; the problems say why, or the reason does when it is about no text.
+    /// The model failed to load. The reason is shown if there are no compiler diagnostics.
     record Broken(String reason) implements ModelState {}
 
     /// The model, when there is one.

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A file of a model as it was on disk when somebody looked.
+/// A snapshot of a source file on disk.
 ///
-/// @param text empty when it could not be read
-/// @param problem why it could not be read; empty when it is not there
+/// @param text the contents, or empty if the file is missing or unreadable
+/// @param problem the read error, or empty if the file was read or is missing
 record OnDisk(String name, Optional<FileText> text, String problem) {
 
     private static final int MOST_FILES = 200;

@@ -11,7 +11,8 @@ import javafx.beans.property.StringProperty;
 
 import java.util.Optional;
 
-/// A file in the editor: its text, the text that is on disk, and what another program did to it.
+/// A file open in the editor: its edited text, its saved text and any conflicting external
+/// change.
 public final class OpenFile {
 
     private final String name;

@@ -14,7 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// The files in the editor, which follow those on disk as far as nothing is lost by it.
+/// The files open in the editor. Applies external changes unless they would overwrite unsaved
+/// edits.
 final class OpenFiles {
 
     private final ReadOnlyObjectWrapper<List<OpenFile>> all =

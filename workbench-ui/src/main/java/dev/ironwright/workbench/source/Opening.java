@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What came of opening or compiling a model. Made in the background.
+/// The result of loading and compiling a model.
 ///
-/// @param home the file or folder it was read from, when it may be saved there
-/// @param dependencies what else it was read from
+/// @param home the file or folder to save to, or empty for a read-only model
+/// @param dependencies other files to watch for changes
 record Opening(
         Optional<Path> home,
         List<OnDisk> files,

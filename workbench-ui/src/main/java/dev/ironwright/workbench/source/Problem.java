@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Something about a text that the user should see.
+/// An error or warning at a location in a model's source.
 ///
-/// @param file the name of the file
-/// @param line from 1, or 0 when it is about the whole file
-/// @param column from 1, or 0 when it is about the whole line
+/// @param line the 1-based line, or 0 for the whole file
+/// @param column the 1-based column, or 0 for the whole line
 public record Problem(Severity severity, String file, int line, int column, String message) {
 
-    /// How bad it is.
+    /// The severity of a diagnostic.
     public enum Severity {
         /// The model cannot be run.
         ERROR,

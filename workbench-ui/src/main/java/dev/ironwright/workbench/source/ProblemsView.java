@@ -18,10 +18,10 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// The errors and warnings of the last compilation. A click or Enter goes to the place.
+/// Lists compiler errors and warnings. A click or Enter jumps to the source location.
 final class ProblemsView extends VBox {
 
-    /// Goes to a place of the source.
+    /// Moves the editor's caret to a source location.
     @FunctionalInterface
     interface Jump {
         void to(String file, int line, int column);

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Crash recovery: keeps unsaved text in a folder while it is edited, and finds what windows left
-/// that ended without asking.
+/// Backs up unsaved edits, and finds backups left by workbench processes that crashed.
 public final class Recovery {
 
     private static final String ENDING = ".unsaved";

@@ -14,7 +14,7 @@ import org.fxmisc.richtext.CodeArea;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
-/// Asks for the new name of what is at the caret. Escape closes it.
+/// Prompts for a new name for the symbol at the caret. Escape closes it.
 final class RenameBar extends HBox {
 
     private final SourceViewModel model;
@@ -47,7 +47,7 @@ final class RenameBar extends HBox {
                         name,
                         field,
                         problem,
-                        Buttons.icon(Feather.CHECK, "Rename it in all files (Enter)", this::rename),
+                        Buttons.icon(Feather.CHECK, "Rename in all files (Enter)", this::rename),
                         Buttons.icon(Feather.X, "Close (Esc)", this::close));
     }
 

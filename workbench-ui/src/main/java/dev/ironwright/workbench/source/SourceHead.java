@@ -17,7 +17,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Optional;
 
-/// The line above the text: which file it is, whether it was changed, whether it can be.
+/// The editor's header: the file selector and the edited, read-only and compilation indicators.
 final class SourceHead extends HBox {
 
     private final SourceViewModel model;
@@ -40,7 +40,7 @@ final class SourceHead extends HBox {
         var status = new Label();
         status.getStyleClass().add("badge-quiet");
         status.textProperty().bind(model.stateProperty().map(SourceHead::status));
-        Buttons.explain(choice, "The file that is shown");
+        Buttons.explain(choice, "Select the file to edit");
         prepareChoice();
         model.filesProperty().subscribe(this::offer);
         model.fileProperty().subscribe(this::show);

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The editor: the text, its story when it is a variant, and its problems in place and in a list.
+/// The model editor, with compiler diagnostics and the description of the open variant.
 public final class SourceView extends VBox {
 
     private final SourceViewModel model;
@@ -103,9 +103,8 @@ public final class SourceView extends VBox {
                 new EmptyPane(
                         Feather.FILE_TEXT,
                         "No model is open",
-                        "Pick a protocol in the library at the left, begin one of your own with"
-                            + " Ctrl+N, or open a .java file with Ctrl+O. Then press F5 to explore"
-                            + " every state it reaches.");
+                        "Select a protocol in the library, create one with Ctrl+N, or"
+                                + " open a .java file with Ctrl+O. Then press F5 to check it.");
         model.fileProperty().subscribe(file -> Panes.show(pane, file.isEmpty()));
         return pane;
     }

@@ -3,6 +3,7 @@ package dev.ironwright.workbench.source;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
@@ -18,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The model in the editor: what is open, whether it was changed, here or by another program, and
-/// whether it compiles.
+/// Opens, saves and compiles the model in the editor, and detects external changes to its
+/// files.
 public final class SourceViewModel {
 
     private final Services.Opener opener;
@@ -36,17 +37,17 @@ public final class SourceViewModel {
     private Optional<Consumer<Loaded>> waiting = Optional.empty();
     private final CodeAssistance assistance;
     private boolean looking;
-    private int asked;
+    private final BackgroundJob<Void> job;
     private int looks;
 
     public SourceViewModel(Services.Opener opener, Threads threads) {
         this.opener = opener;
         this.threads = threads;
+        job = new BackgroundJob<>(threads);
         assistance = new CodeAssistance(files, threads);
         state.subscribe(now -> now.ready().ifPresent(assistance::compiled));
     }
 
-    /// Completes and renames in the editor.
     CodeAssistance assistance() {
         return assistance;
     }
@@ -124,25 +125,18 @@ public final class SourceViewModel {
         });
     }
 
-    /// Compiles what is on disk, and hands over what came of it unless something else was begun.
+    /// Compiles the files on disk and delivers the result unless it has been superseded.
     private void compile(Consumer<Opening> then) {
-        int mine = ++asked;
         var wanted = spec.get();
         state.set(new ModelState.Compiling());
-        threads.ask(
+        job.start(
                 () -> Opening.of(wanted, () -> opener.open(wanted)),
                 opening -> {
-                    if (mine == asked) {
-                        dependencies = opening.dependencies();
-                        then.accept(opening);
-                        serveWaiting();
-                    }
+                    dependencies = opening.dependencies();
+                    then.accept(opening);
+                    serveWaiting();
                 },
-                thrown -> {
-                    if (mine == asked) {
-                        fail(thrown);
-                    }
-                });
+                this::fail);
     }
 
     private void serveWaiting() {
@@ -153,8 +147,7 @@ public final class SourceViewModel {
         }
     }
 
-    /// Looks whether another program has changed what is open. What was not edited here is read
-    /// anew and compiled.
+    /// Polls for external changes, reloading and recompiling unedited files.
     public void look() {
         if (!looking && !(state.get() instanceof ModelState.Compiling)) {
             look(changed -> {
@@ -174,7 +167,7 @@ public final class SourceViewModel {
             return;
         }
         looking = true;
-        int mine = asked;
+        var current = job.stillCurrent();
         int number = ++looks;
         threads.ask(
                 () ->
@@ -183,7 +176,7 @@ public final class SourceViewModel {
                                 before.now()),
                 seen -> {
                     looking = false;
-                    if (mine == asked && number == looks) {
+                    if (current.getAsBoolean() && number == looks) {
                         boolean met = place.isPresent() && files.meet(seen.files());
                         then.accept(met || !seen.dependencies().equals(before));
                     }
@@ -212,9 +205,8 @@ public final class SourceViewModel {
         });
     }
 
-    /// Hands over the model as it is now: what was edited here is saved first, and what another
-    /// program has changed is read anew. While it is being compiled, that is awaited. Nothing happens
-    /// while the user has to decide between texts, or when the model does not compile.
+    /// Saves edits, reloads external changes, waits for compilation and passes the model to
+    /// `then`. Does not call `then` if there is a conflict or a compilation error.
     public void current(Consumer<Loaded> then) {
         if (state.get() instanceof ModelState.Compiling) {
             waiting = Optional.of(then);
@@ -263,7 +255,8 @@ public final class SourceViewModel {
         }
         var edits = unsavedFiles().stream().map(OpenFile::edit).toList();
         var before = state.get();
-        int mine = ++asked;
+        job.drop();
+        var current = job.stillCurrent();
         state.set(new ModelState.Compiling());
         threads.ask(
                 () -> Edit.write(edits),
@@ -274,7 +267,7 @@ public final class SourceViewModel {
                         foreign.forEach((file, there) -> file.meet(there));
                     }
                     files.judge();
-                    if (mine == asked) {
+                    if (current.getAsBoolean()) {
                         state.set(before);
                         next(foreign.isEmpty(), then);
                     }
@@ -286,7 +279,7 @@ public final class SourceViewModel {
                 });
     }
 
-    /// What another program has changed to the very same text is no reason to ask.
+    /// Retries the write if the external change turned out to be identical.
     private void next(boolean written, Runnable then) {
         if (written) {
             then.run();
@@ -336,7 +329,6 @@ public final class SourceViewModel {
         problems.set(List.of(span.map(found::at).orElse(found)));
     }
 
-    /// Every file that was changed and not saved.
     public List<OpenFile> unsavedFiles() {
         return files.allProperty().get().stream().filter(OpenFile::dirty).toList();
     }

@@ -13,16 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// Text that was not saved, kept in a file of its own for the case that the window ends without
-/// having asked.
+/// A backup of unsaved edits, for crash recovery.
 ///
-/// @param spec the model that it belongs to
+/// @param spec the command-line name of the edited model
 public record Unsaved(String spec, List<Text> texts) {
 
-    /// A file's text.
-    ///
-    /// @param disk what the file held when it was edited
-    /// @param text what the editor held
+    /// One file's unsaved text and the on-disk version on which it is based.
     public record Text(String file, FileText disk, String text) {}
 
     public Unsaved {
@@ -49,7 +45,7 @@ public record Unsaved(String spec, List<Text> texts) {
             values.setProperty(i + ".marked", String.valueOf(text.disk().marked()));
         }
         var bytes = new ByteArrayOutputStream();
-        values.store(bytes, "Text that the window of Ironwright has not saved yet");
+        values.store(bytes, "Unsaved Ironwright edits, for crash recovery");
         WholeFile.write(place, bytes.toByteArray());
     }
 

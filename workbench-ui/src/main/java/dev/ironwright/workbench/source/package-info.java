@@ -1,4 +1,4 @@
-/// The model's source: opening, editing, saving, compiling, and its errors in place.
+/// The model editor: opening, editing, saving, compiling and diagnostics.
 @NullMarked
 package dev.ironwright.workbench.source;
 

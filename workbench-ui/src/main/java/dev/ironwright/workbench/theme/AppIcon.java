@@ -9,7 +9,7 @@ import javafx.scene.paint.Color;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The window's icon: three hosts and the packets between them, drawn in every size asked for.
+/// Draws the application icon, three connected hosts, in several sizes.
 public final class AppIcon {
 
     private static final Color GROUND = Color.web("#0969da");

@@ -8,7 +8,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Parent;
 
-/// The theme in use with its style sheets, and how large everything is.
+/// Holds the current theme and zoom level, and applies the style sheets.
 public final class Appearance {
 
     private static final double SMALLEST = 0.7;

@@ -5,7 +5,7 @@ import javafx.scene.text.FontWeight;
 
 import java.util.List;
 
-/// The bundled fonts: Inter for what is read, JetBrains Mono for code and values.
+/// The bundled fonts: Inter for interface text, and JetBrains Mono for code and values.
 public final class Fonts {
 
     private static final String FOLDER = "/com/formdev/flatlaf/fonts/";

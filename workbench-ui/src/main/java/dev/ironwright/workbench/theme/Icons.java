@@ -3,7 +3,7 @@ package dev.ironwright.workbench.theme;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/// The icons of the window.
+/// Factory methods for Feather icon nodes.
 public final class Icons {
 
     private Icons() {}
@@ -13,7 +13,7 @@ public final class Icons {
         return new FontIcon(icon);
     }
 
-    /// As above, with a style class that gives it size or colour.
+    /// Returns an icon with a CSS class that sets its size or colour.
     public static FontIcon of(Feather icon, String styleClass) {
         var node = of(icon);
         node.getStyleClass().add(styleClass);

@@ -4,16 +4,16 @@ import javafx.scene.paint.Color;
 
 import java.util.List;
 
-/// The colours of what is drawn on a canvas, which style sheets do not reach.
+/// Theme colours for canvas drawings, which CSS cannot style.
 ///
-/// @param surface behind the drawing
-/// @param band behind every other row, and behind heads
-/// @param text what is read first
-/// @param muted what is read second
+/// @param surface the background
+/// @param band the background of headers and alternate rows
+/// @param text primary text
+/// @param muted secondary text
 /// @param line rules and grids
 /// @param accent the selection
-/// @param danger the failing step, lost packets
-/// @param lanes one colour for each role, used in turn
+/// @param danger failing steps and lost packets
+/// @param lanes the colours assigned to host roles, in rotation
 public record Palette(
         Color surface,
         Color band,

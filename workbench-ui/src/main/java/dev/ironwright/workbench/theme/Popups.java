@@ -7,7 +7,7 @@ import javafx.scene.control.Tooltip;
 import javafx.stage.PopupWindow;
 import javafx.stage.Window;
 
-/// Menus, lists and tooltips are windows of their own: they grow with what they belong to.
+/// Applies the main window's zoom level to menus and tooltips, which are separate windows.
 public final class Popups {
 
     private static final double FONT = 13;

@@ -5,12 +5,11 @@ import atlantafx.base.theme.PrimerLight;
 
 import java.util.Locale;
 
-/// The light theme or the dark one.
+/// The light and dark colour themes.
 public enum Theme {
     LIGHT,
     DARK;
 
-    /// The other one.
     public Theme other() {
         return this == LIGHT ? DARK : LIGHT;
     }

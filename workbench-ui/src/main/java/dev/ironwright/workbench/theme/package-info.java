@@ -1,4 +1,4 @@
-/// How the window looks: the light and the dark theme, fonts, icons and the colours of drawings.
+/// Themes, fonts, icons and diagram colours.
 @NullMarked
 package dev.ironwright.workbench.theme;
 

@@ -15,10 +15,8 @@ import javafx.scene.text.TextAlignment;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Paints packets as arrows from the step that sent them to the step that ended them.
-///
-/// A packet that nothing received is a dashed stub, one that was lost ends in a cross. What the
-/// selected step sent or received stands out.
+/// Paints the message arrows of a sequence diagram. Undelivered packets are dashed stubs, lost
+/// packets end in a cross, and the selected step's packets are highlighted.
 final class ArrowPainter {
 
     private static final double HEAD = 7;
@@ -156,7 +154,7 @@ final class ArrowPainter {
                             y1,
                             x1 + aside + (x2 - x1) * 0.3,
                             y1 + geometry.rowHeight() * 0.62);
-            case WRITTEN -> throw new IllegalStateException("a write is no packet: " + arrow);
+            case WRITTEN -> throw new IllegalStateException("Expected a packet, not a write");
         };
     }
 

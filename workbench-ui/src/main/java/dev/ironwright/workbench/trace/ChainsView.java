@@ -19,8 +19,8 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// The links of each chain, those behind the selected state, the one it is in, and what it waits
-/// for there.
+/// Shows the selected state's progress along each liveness proof chain, and the action it waits
+/// for.
 public final class ChainsView extends StackPane {
 
     private final VBox cards = new VBox();
@@ -39,21 +39,21 @@ public final class ChainsView extends StackPane {
                 .setAll(
                         switch (answer) {
                             case Answer.Nothing(boolean unshown) ->
-                                    new EmptyPane(
-                                            Feather.LINK, "No chain to follow", nothing(unshown));
-                            case Answer.Waiting _ -> new Label("Asking every chain…");
+                                    new EmptyPane(Feather.LINK, "No proof chain", nothing(unshown));
+                            case Answer.Waiting _ -> new Label("Evaluating proof chains…");
                             case Answer.Refused(var reason) ->
-                                    new EmptyPane(Feather.ALERT_TRIANGLE, "No answer", reason);
+                                    new EmptyPane(
+                                            Feather.ALERT_TRIANGLE, "Evaluation failed", reason);
                             case Answer.Known(var standings) -> filled(standings);
                         });
     }
 
     private static String nothing(boolean unshown) {
         return unshown
-                ? "Select a step: in which link of each chain its state is, and what it waits"
-                        + " for there, is shown here."
-                : "A chain says, link by link, why something must come. This model has none within"
-                        + " these bounds.";
+                ? "Select a step to see the current link of each liveness proof chain"
+                        + " and the action that it waits for."
+                : "A proof chain splits a liveness argument into steps. This model has"
+                        + " none within these bounds.";
     }
 
     private ScrollPane filled(List<Standing> standings) {
@@ -72,7 +72,7 @@ public final class ChainsView extends StackPane {
         switch (standing.where()) {
             case ChainPosition.Outside() -> {
                 box.getChildren()
-                        .add(label("In none of its links: it claims nothing here.", "quiet"));
+                        .add(label("No link of the chain applies to this state.", "quiet"));
                 box.getStyleClass().addAll("card", "card-same");
             }
             case ChainPosition.InLink(int at, var _, var waiting) -> {
@@ -81,7 +81,8 @@ public final class ChainsView extends StackPane {
             }
             case ChainPosition.Reached() -> {
                 links(box, standing.links(), standing.links().size(), new VBox());
-                box.getChildren().add(sign(Feather.FLAG, "icon-good", "At its end.", "chain-now"));
+                box.getChildren()
+                        .add(sign(Feather.FLAG, "icon-good", "Target reached.", "chain-now"));
                 box.getStyleClass().addAll("card", "card-same");
             }
         }
@@ -107,19 +108,19 @@ public final class ChainsView extends StackPane {
         var lines = new VBox(2, label("waits for " + waiting.step(), "chain-step"));
         waiting.fairness()
                 .ifPresentOrElse(
-                        by -> lines.getChildren().add(label("sure to come by " + by, "quiet")),
+                        by -> lines.getChildren().add(label("guaranteed by " + by, "quiet")),
                         () ->
                                 lines.getChildren()
-                                        .add(label("nothing makes it happen", "chain-unfair")));
+                                        .add(
+                                                label(
+                                                        "no fairness assumption covers this step",
+                                                        "chain-unfair")));
         if (waiting.enabled()) {
-            lines.getChildren().add(label("it can be taken now", "quiet"));
+            lines.getChildren().add(label("enabled now", "quiet"));
         } else {
             var why = String.join("; ", waiting.reasons());
             lines.getChildren()
-                    .add(
-                            label(
-                                    "it cannot be taken yet" + (why.isEmpty() ? "" : ": " + why),
-                                    "quiet"));
+                    .add(label("not enabled yet" + (why.isEmpty() ? "" : ": " + why), "quiet"));
         }
         lines.getStyleClass().add("chain-waiting");
         return lines;

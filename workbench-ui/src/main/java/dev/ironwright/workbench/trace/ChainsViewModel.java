@@ -7,6 +7,7 @@ import dev.ironwright.invariants.liveness.ChainProgress;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -15,20 +16,19 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import java.util.List;
 import java.util.Optional;
 
-/// In which link of each chain the selected state is, and what it waits for there.
-///
-/// The answer is asked for only while somebody looks, for all states of the behaviour at once.
+/// Locates the selected state in each liveness proof chain. Evaluates the whole trace at once,
+/// and only while the view is visible.
 public final class ChainsViewModel {
 
-    /// A chain for one of its tuples, and where the selected state is on it.
+    /// The selected state's position in one instance of a proof chain.
     ///
-    /// @param tuple what it is about, in words
+    /// @param tuple the chain's arguments, formatted for display
     public record Standing(String chain, String tuple, List<String> links, ChainPosition where) {}
 
-    /// How far the answer is.
+    /// The status or result of evaluating the proof chains.
     public sealed interface Answer {
 
-        /// Nothing to tell: no behaviour is shown, or its model has no chain within its bounds.
+        /// No trace is displayed, or its model has no proof chains within the current bounds.
         record Nothing(boolean unshown) implements Answer {}
 
         record Waiting() implements Answer {}
@@ -40,30 +40,29 @@ public final class ChainsViewModel {
 
     private record Question(Instance instance, List<GlobalState> states) {}
 
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final ReadOnlyObjectWrapper<Answer> answer =
             new ReadOnlyObjectWrapper<>(new Answer.Nothing(true));
     private Optional<Question> question = Optional.empty();
-    private Optional<Question> asked = Optional.empty();
+    private boolean started;
     private List<ChainHistory> courses = List.of();
     private int selected;
     private boolean watched;
 
     public ChainsViewModel(Threads threads) {
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
     }
 
     public ReadOnlyObjectProperty<Answer> answerProperty() {
         return answer.getReadOnlyProperty();
     }
 
-    /// Somebody begins or ends to look.
+    /// Records whether the view is visible.
     public void watch(boolean looking) {
         watched = looking;
         ask();
     }
 
-    /// Another behaviour is shown, at this state of it.
     public void show(Instance instance, List<GlobalState> states, int state) {
         forget();
         selected = state;
@@ -76,7 +75,6 @@ public final class ChainsViewModel {
         ask();
     }
 
-    /// Another state of the same behaviour is selected.
     public void select(int state) {
         selected = state;
         if (answer.get() instanceof Answer.Known) {
@@ -91,35 +89,24 @@ public final class ChainsViewModel {
 
     private void forget() {
         question = Optional.empty();
-        asked = Optional.empty();
+        started = false;
+        job.drop();
         courses = List.of();
     }
 
     private void ask() {
-        if (!watched || question.isEmpty() || asked.isPresent()) {
+        if (!watched || question.isEmpty() || started) {
             return;
         }
-        asked = question;
-        var mine = question.get();
-        threads.ask(
-                () -> new ChainProgress(mine.instance()).along(mine.states()),
+        started = true;
+        var query = question.get();
+        job.start(
+                () -> new ChainProgress(query.instance()).along(query.states()),
                 found -> {
-                    if (isAsked(mine)) {
-                        courses = found;
-                        tell();
-                    }
+                    courses = found;
+                    tell();
                 },
-                thrown -> {
-                    if (isAsked(mine)) {
-                        answer.set(new Answer.Refused(String.valueOf(thrown.getMessage())));
-                    }
-                });
-    }
-
-    /// By identity: the same states may be shown again.
-    @SuppressWarnings("ReferenceEquality")
-    private boolean isAsked(Question mine) {
-        return asked.filter(now -> now == mine).isPresent();
+                thrown -> answer.set(new Answer.Refused(String.valueOf(thrown.getMessage()))));
     }
 
     private void tell() {

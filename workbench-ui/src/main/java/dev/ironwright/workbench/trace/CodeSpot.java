@@ -2,12 +2,12 @@ package dev.ironwright.workbench.trace;
 
 import dev.ironwright.protocols.loader.Span;
 
-/// The code of the selected step, or why there is none.
+/// The source location of the selected step, or the reason that it has none.
 public sealed interface CodeSpot {
 
-    /// These lines.
+    /// The source lines of the named action or method.
     record Here(String name, Span span) implements CodeSpot {}
 
-    /// No code, for this reason.
+    /// No source is available, for the given reason.
     record Nowhere(String reason) implements CodeSpot {}
 }

@@ -21,7 +21,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// A code pane that follows the selected step.
+/// A read-only editor that highlights the selected step's code.
 final class CodeSpotView extends VBox {
 
     private final Label file = new Label();

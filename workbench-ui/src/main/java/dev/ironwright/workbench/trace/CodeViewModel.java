@@ -5,6 +5,7 @@ import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Implementation;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
@@ -14,13 +15,13 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 import java.util.Optional;
 
-/// The code of the selected step twice: as the model has it, and as it is generated.
+/// Locates the selected step's code in both the model and the generated implementation.
 public final class CodeViewModel {
 
     private static final CodeSpot UNASKED = new CodeSpot.Nowhere("Select a step to see its code.");
 
     private final Services.Coder coder;
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final ReadOnlyObjectWrapper<CodeSpot> model = new ReadOnlyObjectWrapper<>(UNASKED);
     private final ReadOnlyObjectWrapper<CodeSpot> generated = new ReadOnlyObjectWrapper<>(UNASKED);
     private Optional<Loaded> loaded = Optional.empty();
@@ -30,7 +31,7 @@ public final class CodeViewModel {
 
     CodeViewModel(Services.Coder coder, Threads threads) {
         this.coder = coder;
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
     }
 
     /// The action in the model's source.
@@ -62,19 +63,15 @@ public final class CodeViewModel {
     }
 
     private void generate(Loaded subject) {
-        threads.ask(
+        job.start(
                 () -> coder.generate(subject),
-                made -> {
-                    if (loaded.filter(subject::equals).isPresent()) {
-                        implementation = Optional.of(made);
-                        generated.set(generatedSpot());
-                    }
+                code -> {
+                    implementation = Optional.of(code);
+                    generated.set(generatedSpot());
                 },
                 thrown -> {
-                    if (loaded.filter(subject::equals).isPresent()) {
-                        refusal = Optional.of(reason(thrown));
-                        generated.set(generatedSpot());
-                    }
+                    refusal = Optional.of(reason(thrown));
+                    generated.set(generatedSpot());
                 });
     }
 
@@ -90,8 +87,8 @@ public final class CodeViewModel {
             case Step.Taken(_, var action, _, _) -> action(subject, action);
             case Step.Shared(var action) -> action(subject, action);
             case Step.Drop _ ->
-                    new CodeSpot.Nowhere("The network lost a packet; no code of the model ran.");
-            case Step.Environmental environmental -> nowhere(environmental, "action of the model");
+                    new CodeSpot.Nowhere("The network lost a packet; no model code runs.");
+            case Step.Environmental environmental -> nowhere(environmental, "model code");
         };
     }
 
@@ -103,7 +100,8 @@ public final class CodeViewModel {
         return span.<CodeSpot>map(lines -> new CodeSpot.Here(name, lines))
                 .orElseGet(() ->
                         new CodeSpot.Nowhere(
-                                "The source of %s is not known: the model came as classes."
+                                ("The source of %s is unavailable because the model"
+                                                + " was loaded from compiled classes.")
                                         .formatted(name)));
     }
 
@@ -121,7 +119,7 @@ public final class CodeViewModel {
 
     private static CodeSpot nowhere(Step.Environmental step, String code) {
         return new CodeSpot.Nowhere(
-                "A step of the environment: %s; no %s runs.".formatted(step.words(), code));
+                "Environment step: %s; no %s runs.".formatted(step.words(), code));
     }
 
     private CodeSpot method(String action) {
@@ -137,8 +135,8 @@ public final class CodeViewModel {
                 .<CodeSpot>map(span -> new CodeSpot.Here(action, span))
                 .orElseGet(() ->
                         new CodeSpot.Nowhere(
-                                "%s has no generated method: code is generated for hosts"
+                                "%s has no generated method. Code is generated only for"
                                                 .formatted(action)
-                                        + " that act alone or on messages."));
+                                        + " local host actions and message handlers."));
     }
 }

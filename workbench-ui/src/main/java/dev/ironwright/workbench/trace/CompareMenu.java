@@ -14,7 +14,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.time.format.DateTimeFormatter;
 
-/// Chooses an execution to be shown beside the one that is walked.
+/// A menu for selecting a second trace to compare with the displayed one.
 final class CompareMenu extends MenuButton {
 
     private static final String TIP = "Compare with another execution";
@@ -53,7 +53,7 @@ final class CompareMenu extends MenuButton {
         }
         getItems().add(stored.menuItem());
         if (model.comparison().shownProperty().get().isPresent()) {
-            var alone = new MenuItem("Show this one alone");
+            var alone = new MenuItem("Close the comparison");
             alone.setOnAction(_ -> model.comparison().clear());
             getItems().add(alone);
         }

@@ -15,7 +15,8 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// The diagram of an execution beside another, and where they differ.
+/// Shows the second trace of a comparison as a sequence diagram, with a link to the first
+/// difference.
 final class ComparisonView extends VBox {
 
     private final TraceViewModel model;
@@ -47,7 +48,7 @@ final class ComparisonView extends VBox {
                         name,
                         Panes.spacer(),
                         divergence,
-                        Buttons.icon(Feather.X, "Show the other one alone", comparison::clear));
+                        Buttons.icon(Feather.X, "Close the comparison", comparison::clear));
         head.setAlignment(Pos.CENTER_LEFT);
         head.getStyleClass().add("pane-head");
         getChildren().addAll(head, diagram);
@@ -61,8 +62,8 @@ final class ComparisonView extends VBox {
                     int steps = Math.max(last(), comparison.last());
                     divergence.setText(
                             step > steps
-                                    ? "The same steps"
-                                    : "They differ from step " + TraceTree.number(step));
+                                    ? "Identical steps"
+                                    : "Traces differ from step " + TraceTree.number(step));
                     divergence.setDisable(step > steps);
                     Panes.show(divergence, step >= 0);
                 });

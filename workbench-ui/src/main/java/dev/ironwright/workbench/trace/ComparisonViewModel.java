@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace;
 
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequencer;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -11,18 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/// Another execution beside the one that is walked, which walks along.
+/// Holds the second trace of a comparison. Its selected step follows that of the first trace.
 final class ComparisonViewModel extends WalkProperties {
 
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final IntConsumer select;
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private int asked;
 
     /// @param select told which step the user selects here
     ComparisonViewModel(Threads threads, IntConsumer select) {
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
         this.select = select;
     }
 
@@ -33,25 +33,20 @@ final class ComparisonViewModel extends WalkProperties {
     /// Shows an execution beside another, and finds where they differ.
     void show(DisplayedTrace other, DisplayedTrace beside) {
         clear();
-        int mine = asked;
         var trace = other.trace();
         var instance = other.subject().instance();
         failing.set(other.endsBadly());
         steps.set(StepRow.of(trace, instance, Optional.of(other.ending())));
         sequence.set(Sequencer.of(trace, instance).looping(other.loop()));
         shown.set(Optional.of(other));
-        threads.ask(
+        job.start(
                 () -> Divergence.of(beside, other),
-                at -> {
-                    if (mine == asked) {
-                        divergence.set(at.orElse(Integer.MAX_VALUE));
-                    }
-                });
+                at -> divergence.set(at.orElse(Integer.MAX_VALUE)));
     }
 
     /// Shows nothing.
     void clear() {
-        asked++;
+        job.drop();
         shown.set(Optional.empty());
         divergence.set(-1);
         folded.set(List.of());

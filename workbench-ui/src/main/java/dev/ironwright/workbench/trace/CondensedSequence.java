@@ -12,10 +12,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// A sequence diagram without the hosts that are hidden, and with repeated steps in one row.
+/// A sequence diagram with hidden hosts removed and repeated steps collapsed into single rows.
 ///
-/// @param sequence the diagram, whose rows are numbered anew
-/// @param steps for each row the step that it shows, the last one for several
+/// @param sequence the diagram, with renumbered rows
+/// @param steps each row's original step index; for a collapsed row, that of its last step
 record CondensedSequence(Sequence sequence, ImmutableIntArray steps) {
 
     /// @param hidden the names of lanes
@@ -54,7 +54,7 @@ record CondensedSequence(Sequence sequence, ImmutableIntArray steps) {
         return near < steps.length() && steps.get(near) == step ? near : -1;
     }
 
-    /// Decides what stays, and numbers it.
+    /// Selects and renumbers the visible lanes and rows of a sequence diagram.
     private static final class Selection {
 
         private final Sequence whole;

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// A trace to look at, and what its end means.
+/// A trace with the title and verdict needed to display it.
 ///
-/// @param title what the trace shows, such as `violates Agreement`
-/// @param detail the claim with the tuple that broke it, or nothing
-/// @param beside what the specification does, when its refinement is what fails
-/// @param loop the state, from 0, that the last one leads back to, when it goes on for ever
+/// @param title a short description, such as `violates Agreement`
+/// @param detail the violated claim and its arguments, or empty
+/// @param beside the specification's corresponding execution, for a refinement violation
+/// @param loop the 0-based index of the state where the cycle starts, for an infinite trace
 public record DisplayedTrace(
         Subject subject,
         Trace trace,
@@ -39,17 +39,17 @@ public record DisplayedTrace(
         this(subject, trace, ending, title, detail, Optional.empty(), OptionalInt.empty());
     }
 
-    /// What the last state is.
+    /// The outcome that a trace demonstrates.
     public enum Ending {
         VIOLATED("violated"),
-        /// A claim is false, but where the trace begins may be out of reach.
+        /// A counterexample to induction, whose first state may be unreachable.
         UNINDUCTIVE("not-inductive"),
-        /// What must come does not, for ever.
+        /// A liveness violation.
         NEVER("liveness"),
         DEADLOCKED("deadlock"),
         MISTAKEN("error"),
         REACHED("reached"),
-        /// Nothing comes nearer to a goal that no state meets.
+        /// The closest approach to an unreachable goal.
         FARTHEST("unreached");
 
         private final String verdict;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/// Finds the first difference between two executions. They may be of two versions of a model, so texts are
-/// compared, and of states the fields that both have.
+/// Finds the first difference between two traces. They may come from different model versions,
+/// so values are compared as text, and only in fields that both versions have.
 final class Divergence {
 
     private final Map<String, Object> lastOfOne = new HashMap<>();

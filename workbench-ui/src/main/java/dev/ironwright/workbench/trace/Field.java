@@ -9,16 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One line of a state: a component, an entry or an element, and what became of it in a step.
+/// One line of a state diff: a record component, map entry or collection element.
 ///
-/// @param depth how deep it lies, 0 for a component of the state itself
-/// @param name may be empty for an element
-/// @param value after the step; before it when it was removed; empty for a line that only
-/// heads others
-/// @param before what it was, when it is another value now
+/// @param depth the nesting level, 0 for a top-level component
+/// @param name the label, which may be empty for an element
+/// @param value the new value, the old value if removed, or empty for a heading
+/// @param before the old value, if it changed
 public record Field(int depth, String name, String value, Optional<String> before, Kind kind) {
 
-    /// What became of it.
+    /// How a step changed a value.
     public enum Kind {
         SAME,
         CHANGED,

@@ -5,15 +5,8 @@ import dev.ironwright.workbench.trace.Labelling.Line;
 import java.util.Comparator;
 import java.util.stream.DoubleStream;
 
-/// Where the lanes and rows of a sequence diagram are on its canvas.
-///
-/// @param lanes how many lanes there are
-/// @param rows how many rows there are
-/// @param width of the canvas
-/// @param height of the canvas
-/// @param zoom 1 for the usual size
-/// @param scrollX how far it is scrolled to the right
-/// @param scrollY how far it is scrolled down
+/// Maps a sequence diagram's lanes and rows to canvas coordinates, given the canvas size, zoom
+/// factor and scroll offsets.
 record Geometry(
         int lanes,
         int rows,

@@ -19,7 +19,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Chooses the hosts that a sequence diagram shows.
+/// A menu that shows or hides individual hosts in a sequence diagram.
 final class HostsMenu extends MenuButton {
 
     private final ObservableSet<String> hidden;
@@ -41,7 +41,7 @@ final class HostsMenu extends MenuButton {
         setGraphic(Icons.of(missing.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
         getTooltip()
                 .setText(
-                        "Choose the hosts that are shown"
+                        "Show or hide hosts"
                                 + (missing.isEmpty()
                                         ? ""
                                         : "; hidden: " + String.join(", ", missing)));

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/// Finds a free place for each label of a drawing.
+/// Positions a diagram's labels to minimize overlap.
 final class Labelling {
 
     private static final double[] PLACES = {
@@ -82,7 +82,7 @@ final class Labelling {
                 middle.getX() - width / 2, middle.getY() - height / 2, width, height);
     }
 
-    /// A line from one point to another.
+    /// A line segment in canvas coordinates.
     record Line(double x1, double y1, double x2, double y2) {
 
         double angle() {

@@ -8,9 +8,7 @@ import dev.ironwright.workbench.theme.Palette;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
 
-/// Paints what comes again and again: a band behind its steps, a line from the last of them
-/// back to
-/// the first, and below them words that say so.
+/// Marks the cycle of a liveness counterexample with a shaded band, a back arrow and a caption.
 final class LoopPainter {
 
     private static final double LINE = 8;
@@ -95,11 +93,11 @@ final class LoopPainter {
         var text =
                 Texts.cut(
                         first > last()
-                                ? "nothing more, for ever"
+                                ? "stutters forever"
                                 : first == last()
-                                        ? "step %d again and again, for ever"
+                                        ? "step %d repeats forever"
                                                 .formatted(TraceTree.number(condensed.step(first)))
-                                        : "steps %d to %d again and again, for ever"
+                                        : "steps %d to %d repeat forever"
                                                 .formatted(
                                                         TraceTree.number(condensed.step(first)),
                                                         TraceTree.number(condensed.step(last()))),

@@ -16,7 +16,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Locale;
 
-/// The packets in the network at the selected step: just sent, just taken, and the others.
+/// Lists the packets in flight at the selected step, marking those that it sent or consumed.
 final class NetworkView extends ListView<PacketLine> {
 
     NetworkView(Walk model) {
@@ -27,7 +27,7 @@ final class NetworkView extends ListView<PacketLine> {
                 new EmptyPane(
                         Feather.MAIL,
                         "No packets",
-                        "The network is empty here. Walk to a step that sends something."));
+                        "No packets are in flight in the selected state."));
         model.networkProperty().subscribe(lines -> getItems().setAll(lines));
     }
 

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A packet of the network, and whether the step put it there or took it away.
+/// A packet formatted for display.
 ///
-/// @param kind ADDED, REMOVED or SAME
+/// @param kind ADDED if the selected step sent it, REMOVED if it consumed it, otherwise SAME
 public record PacketLine(String source, String destination, String message, Field.Kind kind) {
 
     /// The packets of a state: what the step sent, then what it took, then all others.

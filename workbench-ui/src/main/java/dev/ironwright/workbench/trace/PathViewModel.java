@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
-/// A path that others choose and somebody stands on, as the diagram and the panes of states show it.
+/// A trace display whose contents and selection are controlled by the Explore or Cluster page.
 public final class PathViewModel extends WalkProperties {
 
     private final IntConsumer select;
 
-    /// What is shown of a path and a place in it.
+    /// The display data for a trace and its selected state.
     public record Drawn(
             List<StepRow> steps,
             Sequence sequence,

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The same actions again and again, such as heartbeats, which a trace shows as one step.
+/// A run of repeating actions, such as heartbeats, that can be collapsed into one row.
 ///
-/// @param first the first of the steps
-/// @param last the last of them
-/// @param actions what each round consists of
+/// @param first the index of the first step
+/// @param last the index of the last step, inclusive
+/// @param actions the action names in one repetition
 record RepeatedSteps(int first, int last, List<String> actions) {
 
     private static final int LONGEST_ROUND = 8;

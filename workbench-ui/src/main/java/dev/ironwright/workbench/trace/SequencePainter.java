@@ -15,11 +15,11 @@ import javafx.scene.text.TextAlignment;
 import java.util.Comparator;
 import java.util.List;
 
-/// Paints a sequence diagram: bands, lanes, arrows, the steps' boxes, and the names over all.
+/// Paints the visible part of a sequence diagram on a canvas.
 final class SequencePainter {
 
     private static final int MOST_PASSING = 12;
-    private static final String DIFFERENT = "different from here";
+    private static final String DIFFERENT = "first difference";
 
     /// Orange, in every theme.
     private static final int DIVERGENCE = 3;

@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The sequence diagram of a trace. A click selects a step, the wheel scrolls, Ctrl and wheel zoom.
-///
-/// The canvas is as large as the view, never as the trace: only what is seen is painted.
+/// A scrollable, zoomable sequence diagram in which a click selects a step. The canvas covers
+/// only the viewport, so its size does not depend on the trace's length.
 public final class SequenceView extends Region {
 
     private final Walk model;
@@ -83,9 +82,9 @@ public final class SequenceView extends Region {
         var buttons =
                 new HBox(
                         new HostsMenu(model.sequenceProperty(), hidden),
-                        Buttons.icon(Feather.ZOOM_OUT, "Smaller (Ctrl and wheel)", this::zoomOut),
-                        Buttons.icon(Feather.ZOOM_IN, "Larger (Ctrl and wheel)", this::zoomIn),
-                        Buttons.icon(Feather.MAXIMIZE, "All steps at once", this::fit));
+                        Buttons.icon(Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", this::zoomOut),
+                        Buttons.icon(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", this::zoomIn),
+                        Buttons.icon(Feather.MAXIMIZE, "Zoom to fit", this::fit));
         buttons.setAlignment(Pos.CENTER_LEFT);
         buttons.getStyleClass().add("head-icons");
         return buttons;

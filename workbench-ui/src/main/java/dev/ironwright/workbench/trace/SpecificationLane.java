@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A specification's behaviour beside a trace that leaves it: a second lane, and states to compare.
+/// Adds the specification's steps and states to the display of a refinement counterexample.
 final class SpecificationLane {
 
-    private static final String CANNOT = "no such step";
-    private static final String STUTTER = "nothing happens";
+    private static final String CANNOT = "not allowed";
+    private static final String STUTTER = "stuttering step";
 
     private final AbstractRun run;
 
@@ -60,7 +60,7 @@ final class SpecificationLane {
     private StateCard allowed(Attempt attempt) {
         var name =
                 run.beginsWrong()
-                        ? "allowed to begin with"
+                        ? "allowed initial state"
                         : "allowed instead: " + calls(attempt.actions());
         var fields =
                 attempt.differences().stream()

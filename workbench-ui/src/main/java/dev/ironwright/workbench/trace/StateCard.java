@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The state of one host, or the shared or ghost variables, beside what they were a step earlier.
+/// The fields of one host, or the shared or ghost variables, compared with the previous state.
 ///
-/// @param role the place of the host's role in the setup, for its colour; -1 for variables
+/// @param role the index of the host's role, which selects its colour, or -1 for variables
 public record StateCard(String name, int role, List<Field> fields) {
 
     static final String SHARED = "shared variables";

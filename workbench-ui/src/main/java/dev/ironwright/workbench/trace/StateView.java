@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The state of every host and of the variables, or of one host, at the selected step, with what changed
-/// marked.
+/// Displays host states and variables at the selected step, highlighting changes.
 public final class StateView extends VBox {
 
     /// A value up to this length is shown whole.
@@ -41,8 +40,7 @@ public final class StateView extends VBox {
     private final VBox cards = new VBox();
 
     /// One for all fields: each is a window of its own.
-    private final Tooltip offered =
-            Buttons.tooltip("A click shows its value at every step, or no longer");
+    private final Tooltip offered = Buttons.tooltip("Click to watch or stop watching this field");
 
     private final ScrollPane scroll = new ScrollPane(cards);
 
@@ -67,7 +65,7 @@ public final class StateView extends VBox {
         this.model = model;
         this.chosen = chosen;
         getStyleClass().add("state");
-        var only = new CheckBox("Only what changed");
+        var only = new CheckBox("Changes only");
         only.selectedProperty().bindBidirectional(model.onlyChangesProperty());
         var head = new HBox(only);
         head.getStyleClass().add("tab-head");
@@ -101,8 +99,8 @@ public final class StateView extends VBox {
             var nothing =
                     new Label(
                             name.isEmpty()
-                                    ? "This step changed no state: see the network."
-                                    : "This step changed nothing of " + name + ".");
+                                    ? "This step changed no host state or variable."
+                                    : "This step did not change " + name + ".");
             nothing.getStyleClass().add("quiet");
             cards.getChildren().add(nothing);
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which repeated steps of a trace are shown as one. All of them are until somebody unfolds some.
+/// Tracks which runs of repeated steps are collapsed. All are collapsed initially.
 final class StepFolding {
 
     private List<RepeatedSteps> all = List.of();

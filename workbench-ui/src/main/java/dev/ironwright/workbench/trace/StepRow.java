@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// One line of the list of steps.
+/// One row of a trace's step list.
 ///
-/// @param index the state after the step; 0 is the initial state
-/// @param title the action with its parameters
-/// @param host whose step it is; empty for the initial state and for steps of no host
-/// @param role the place of the host's role in the setup, for its colour; -1 without a host
-/// @param detail what was received and sent
-/// @param ending what the state is, when it is the last
-/// @param again true of a step that comes again and again, for ever
+/// @param index the index of the resulting state; 0 is the initial state
+/// @param title the action and its arguments
+/// @param host the acting host, or empty if there is none
+/// @param role the index of the host's role, which selects its colour, or -1
+/// @param detail the messages received and sent
+/// @param ending the trace's outcome, on the last row only
+/// @param again whether the step is part of an infinite cycle
 public record StepRow(
         int index,
         String title,
@@ -62,7 +62,7 @@ public record StepRow(
     /// What the first state of a trace is that ends like this.
     static String beginning(Optional<DisplayedTrace.Ending> ending) {
         return ending.filter(it -> it == DisplayedTrace.Ending.UNINDUCTIVE).isPresent()
-                ? "Some state"
+                ? "Arbitrary state"
                 : "Initial state";
     }
 
@@ -72,7 +72,7 @@ public record StepRow(
         int last = rows.size() - 1;
         if (back == last) {
             return rows.stream()
-                    .map(row -> row.index() == last ? row.noting("↻ nothing more, for ever") : row)
+                    .map(row -> row.index() == last ? row.noting("↻ stutters forever") : row)
                     .toList();
         }
         return rows.stream().map(row -> row.inLoop(back, last)).toList();
@@ -91,10 +91,10 @@ public record StepRow(
             return repeating.noting(
                     "↻ back to state "
                             + TraceTree.number(back)
-                            + ", and again from step "
+                            + ", repeating from step "
                             + TraceTree.number(back + 1));
         }
-        return index == back + 1 ? repeating.noting("↻ from here on for ever") : repeating;
+        return index == back + 1 ? repeating.noting("↻ start of the cycle") : repeating;
     }
 
     private StepRow noting(String note) {
@@ -124,7 +124,7 @@ public record StepRow(
             case Step.Drop(var packet, _) ->
                     new StepRow(index, "Packet lost", "", -1, lost(packet), ending);
             case Step.Duplicate(var packet, _) ->
-                    new StepRow(index, "Packet doubled", "", -1, lost(packet), ending);
+                    new StepRow(index, "Packet duplicated", "", -1, lost(packet), ending);
             case Step.Environmental environmental ->
                     new StepRow(index, environmental.words(), "", -1, "", ending);
         };

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Finds the steps of a trace that say or change something.
+/// Filters a trace's steps by action, host, message or changed field.
 final class StepSearch {
 
     private final List<StepRow> rows;

@@ -27,7 +27,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Optional;
 
-/// The list of steps, each with its parameters, its host, and what it received and sent.
+/// Lists a trace's steps with their arguments, hosts and messages.
 final class StepsView extends ListView<StepRow> {
 
     StepsView(TraceViewModel model) {
@@ -146,7 +146,7 @@ final class StepsView extends ListView<StepRow> {
                                             TraceTree.number(repetition.last())),
                             Optional.empty(),
                             false),
-                    fold(repetition, Feather.CHEVRON_DOWN, "Show these steps one by one (Enter)"));
+                    fold(repetition, Feather.CHEVRON_DOWN, "Expand these steps (Enter)"));
         }
 
         private Button fold(RepeatedSteps repetition, Feather icon, String tip) {
@@ -165,7 +165,7 @@ final class StepsView extends ListView<StepRow> {
                                     fold(
                                             it,
                                             Feather.CHEVRON_UP,
-                                            "Show these %d steps as one (Enter)"
+                                            "Collapse these %d steps (Enter)"
                                                     .formatted(it.last() - it.first() + 1))))
                     .orElseGet(() -> line(row, new Node[0]));
         }

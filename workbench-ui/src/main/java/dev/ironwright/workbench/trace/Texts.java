@@ -6,7 +6,7 @@ import javafx.scene.text.Text;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// How much room texts take on a canvas. For the fx thread.
+/// Measures and truncates text for canvas drawing. Use only on the JavaFX thread.
 final class Texts {
 
     private static final String DOTS = "…";

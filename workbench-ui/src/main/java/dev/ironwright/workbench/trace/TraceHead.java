@@ -19,7 +19,7 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Optional;
 
-/// Above the steps: which trace is walked, where one stands, and buttons to walk.
+/// The controls above the step list: navigation buttons, trace selector and search field.
 final class TraceHead extends VBox {
 
     private final TraceViewModel model;
@@ -42,7 +42,7 @@ final class TraceHead extends VBox {
         walk.setAlignment(Pos.CENTER_LEFT);
         walk.getStyleClass().add("pane-head");
         choice.setMaxWidth(Double.MAX_VALUE);
-        choice.setTooltip(Buttons.tooltip("The trace that is walked"));
+        choice.setTooltip(Buttons.tooltip("Select a trace"));
         HBox.setHgrow(choice, Priority.ALWAYS);
         var picks = new HBox(choice);
         picks.getStyleClass().add("tab-head");
@@ -50,8 +50,9 @@ final class TraceHead extends VBox {
         find.setPromptText("Find: 12, a host, a field…");
         find.setTooltip(
                 Buttons.tooltip(
-                        "The steps that say this or change a field of this name (Ctrl+G). Enter"
-                                + " goes to the next one, or to the step with this number."));
+                        "Filter steps by action, host, message or changed field"
+                                + " (Ctrl+G). Enter jumps to the next match or to a step"
+                                + " number."));
         find.textProperty().bindBidirectional(model.wantedProperty());
         find.setOnAction(_ -> model.goToFound());
         HBox.setHgrow(find, Priority.ALWAYS);

@@ -29,9 +29,8 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Locale;
 
-/// A trace: steps, sequence diagram, states, and the code of the selected step twice.
-///
-/// The arrow keys walk the trace wherever the focus is in here.
+/// The Trace page: steps, diagrams, states, and the selected step's model and generated code.
+/// The arrow keys step through the trace from anywhere on the page.
 public final class TraceView extends StackPane {
 
     private final TraceViewModel model;
@@ -67,9 +66,9 @@ public final class TraceView extends StackPane {
         var none =
                 new EmptyPane(
                         Feather.GIT_COMMIT,
-                        "No trace to walk",
-                        "The shortest way to a broken claim, a deadlock or a goal is shown here,"
-                                + " step by step, when a run (F5) has found one.");
+                        "No trace yet",
+                        "Run a search (F5). Traces to a violation, deadlock or goal"
+                                + " appear here.");
         var diagram = new SequenceView(model, palette);
         columns = above(diagram, diagrams, new CompareMenu(model, stored), offers);
         code =

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Walks a trace: which step is selected, and everything that is shown of it.
+/// Holds the displayed trace and its selected step, and updates the Trace page's panes.
 public final class TraceViewModel extends WalkProperties {
 
     private static final int MOST_EARLIER = 5;
@@ -131,7 +131,6 @@ public final class TraceViewModel extends WalkProperties {
                 .ifPresent(row -> select(row.index()));
     }
 
-    /// The expressions whose values are shown at every step.
     WatchList watches() {
         return watches;
     }
@@ -154,7 +153,6 @@ public final class TraceViewModel extends WalkProperties {
         return choices.getReadOnlyProperty();
     }
 
-    /// The trace that is walked.
     public ObjectProperty<Optional<DisplayedTrace>> showingProperty() {
         return showing;
     }
@@ -163,7 +161,6 @@ public final class TraceViewModel extends WalkProperties {
         return whyNot;
     }
 
-    /// Where the selected state is on the chains of its model.
     public ChainsViewModel chains() {
         return chains;
     }
@@ -179,12 +176,11 @@ public final class TraceViewModel extends WalkProperties {
         showing.set(traces.stream().findFirst());
     }
 
-    /// Shows nothing.
     public void clear() {
         offer(List.of());
     }
 
-    /// An execution that was shown before.
+    /// A previously displayed trace, retained for comparison.
     record Earlier(DisplayedTrace trace, LocalTime shownUntil) {}
 
     /// Those that were shown before, the last one first.
@@ -198,7 +194,6 @@ public final class TraceViewModel extends WalkProperties {
         earlier.set(Stream.concat(Stream.of(now), others).limit(MOST_EARLIER).toList());
     }
 
-    /// The execution beside the one that is walked.
     ComparisonViewModel comparison() {
         return comparison;
     }

@@ -9,7 +9,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 
 import java.util.List;
 
-/// A trace and the selected position in it, as the diagram and the panes of states show them.
+/// An observable trace with a selected step, as displayed by the sequence diagram and state
+/// panes.
 public interface Walk {
 
     /// The selected state: 0 is the initial one, i the one after the i-th step.

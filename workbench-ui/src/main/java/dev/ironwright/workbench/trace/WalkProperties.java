@@ -15,7 +15,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import java.util.List;
 import java.util.Optional;
 
-/// What every [Walk] shows.
+/// A base class that holds the JavaFX properties of a displayed trace.
 abstract class WalkProperties implements Walk {
 
     final ReadOnlyIntegerWrapper selected = new ReadOnlyIntegerWrapper();

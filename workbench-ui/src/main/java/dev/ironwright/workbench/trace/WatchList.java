@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The expressions whose values are shown at every step of a trace. They stay when another trace is shown.
+/// The watch expressions evaluated at every step of a trace. They carry over to the next trace.
 public final class WatchList {
 
     private final Threads threads;

@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-/// The watched expressions with their values at the selected step, and a field for another one.
+/// Shows the watch expressions' values at the selected step, with a field for adding more.
 final class WatchListView extends VBox {
 
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
@@ -30,9 +30,9 @@ final class WatchListView extends VBox {
         field.setPromptText("Watch: server0.log.size()");
         field.setTooltip(
                 Buttons.tooltip(
-                        "Java over the hosts by their names, shared, ghost and network. Enter shows"
-                                + " its value at every step. A click on a field below does the"
-                                + " same."));
+                        "Enter a Java expression over host names, shared, ghost and"
+                                + " network to see its value at every step, or click a field"
+                                + " below."));
         field.setOnAction(_ -> {
             model.watches().add(field.getText());
             field.clear();
@@ -77,7 +77,7 @@ final class WatchListView extends VBox {
                                 () -> model.toChange(expression, true)),
                         Buttons.icon(
                                 Feather.X,
-                                "Watch " + expression + " no longer",
+                                "Stop watching " + expression,
                                 () -> model.watches().remove(expression)));
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("watch-line");

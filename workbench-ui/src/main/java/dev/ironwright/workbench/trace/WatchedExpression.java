@@ -20,11 +20,10 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// A Java expression over the state, such as `replica0.log.size()`, with its value in each state of a
-/// trace.
+/// A Java expression, such as `replica0.log.size()`, and its value in each state of a trace.
 ///
-/// @param values none while they are worked out, and when the expression is wrong
-/// @param problem what is wrong with the expression; usually empty
+/// @param values the values; empty until evaluated, or if the expression is invalid
+/// @param problem the compilation error, or empty
 record WatchedExpression(String expression, List<String> values, String problem) {
 
     static final String SHARED = "shared";

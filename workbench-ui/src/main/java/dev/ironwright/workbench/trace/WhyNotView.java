@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
-/// The actions that cannot happen in the selected state, each with its reason.
+/// Lists the actions that are disabled in the selected state, with their reasons.
 final class WhyNotView extends VBox {
 
     private final ListView<Row> list = new ListView<>();
@@ -42,19 +42,16 @@ final class WhyNotView extends VBox {
                     new EmptyPane(
                             Feather.HELP_CIRCLE,
                             "Why not?",
-                            "Select a step: the actions that cannot happen in its state are listed"
-                                    + " here, each with its reason.");
-            case Answer.Waiting _ -> new Label("Asking every action…");
+                            "Select a step to see which actions are disabled, and why.");
+            case Answer.Waiting _ -> new Label("Evaluating actions…");
             case Answer.Known(var rows) when rows.isEmpty() ->
                     new EmptyPane(
-                            Feather.CHECK,
-                            "Everything can happen",
-                            "Every action is enabled here.");
+                            Feather.CHECK, "No disabled actions", "Every action is enabled here.");
             case Answer.Known _ ->
                     new EmptyPane(
                             Feather.FILTER, "Nothing matches", "Change the filter to see more.");
             case Answer.Refused(var reason) ->
-                    new EmptyPane(Feather.ALERT_TRIANGLE, "No answer", reason);
+                    new EmptyPane(Feather.ALERT_TRIANGLE, "Evaluation failed", reason);
         };
     }
 

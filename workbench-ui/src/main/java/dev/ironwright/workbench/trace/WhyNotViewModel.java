@@ -5,6 +5,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
@@ -19,12 +20,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Why the actions that cannot happen in the selected state cannot.
-///
-/// The answer is asked for only while somebody looks.
+/// Computes why actions are disabled in the selected state, but only while the view is visible.
 public final class WhyNotViewModel {
 
-    /// One action that cannot happen.
+    /// A disabled action and its reason, formatted for display.
     public record Row(String action, String host, String packet, String reason) {
 
         static Row of(Disabled disabled, Calls calls) {
@@ -44,7 +43,7 @@ public final class WhyNotViewModel {
         }
     }
 
-    /// How far the answer is.
+    /// The status or result of computing the disabled actions.
     public sealed interface Answer {
         record Unasked() implements Answer {}
 
@@ -58,19 +57,19 @@ public final class WhyNotViewModel {
     private record Question(Instance instance, GlobalState state) {}
 
     private final Services.WhyNot whyNot;
-    private final Threads threads;
+    private final BackgroundJob<Void> job;
     private final ReadOnlyObjectWrapper<Answer> answer =
             new ReadOnlyObjectWrapper<>(new Answer.Unasked());
     private final StringProperty filter = new SimpleStringProperty("");
     private final ObjectBinding<List<Row>> rows =
             Bindings.createObjectBinding(this::filtered, answer, filter);
     private Optional<Question> question = Optional.empty();
-    private Optional<Question> asked = Optional.empty();
+    private boolean started;
     private boolean watched;
 
     WhyNotViewModel(Services.WhyNot whyNot, Threads threads) {
         this.whyNot = whyNot;
-        this.threads = threads;
+        job = new BackgroundJob<>(threads);
     }
 
     public ReadOnlyObjectProperty<Answer> answerProperty() {
@@ -82,41 +81,40 @@ public final class WhyNotViewModel {
         return filter;
     }
 
-    /// The rows that the filter lets through.
     public ObjectBinding<List<Row>> rows() {
         return rows;
     }
 
-    /// Somebody begins or ends to look.
+    /// Records whether the view is visible.
     public void watch(boolean looking) {
         watched = looking;
         ask();
     }
 
     void select(Instance instance, GlobalState state) {
+        clear();
         question = Optional.of(new Question(instance, state));
-        answer.set(new Answer.Unasked());
-        asked = Optional.empty();
         ask();
     }
 
     void clear() {
         question = Optional.empty();
-        asked = Optional.empty();
+        started = false;
+        job.drop();
         answer.set(new Answer.Unasked());
     }
 
     private void ask() {
-        if (!watched || question.isEmpty() || asked.isPresent()) {
+        if (!watched || question.isEmpty() || started) {
             return;
         }
-        asked = question;
-        var mine = question.get();
+        started = true;
+        var query = question.get();
         answer.set(new Answer.Waiting());
-        threads.ask(
-                () -> rows(mine),
-                rowsFound -> settle(mine, new Answer.Known(rowsFound)),
-                thrown -> settle(mine, new Answer.Refused(String.valueOf(thrown.getMessage()))));
+        job.start(
+                () -> rows(query),
+                rowsFound -> answer.set(new Answer.Known(rowsFound)),
+                thrown -> answer.set(new Answer.Refused(String.valueOf(thrown.getMessage()))));
     }
 
     private List<Row> rows(Question about) {
@@ -124,12 +122,6 @@ public final class WhyNotViewModel {
         return whyNot.in(about.instance(), about.state()).stream()
                 .map(disabled -> Row.of(disabled, calls))
                 .toList();
-    }
-
-    private void settle(Question to, Answer with) {
-        if (asked.filter(to::equals).isPresent()) {
-            answer.set(with);
-        }
     }
 
     private List<Row> filtered() {

@@ -1,5 +1,4 @@
-/// An execution on screen: its steps, who sent what to whom, every host's state, the code that ran,
-/// and what could not have happened instead.
+/// The Trace page: an execution's steps, sequence diagram, states, code and disabled actions.
 @NullMarked
 package dev.ironwright.workbench.trace;
 

@@ -38,11 +38,11 @@ class BoundsViewModelTest {
             delimiter = '|',
             textBlock =
                     """
-                    runners | 10    | runners: a whole number from 1 to 9
-                    runners | three | runners: a whole number from 1 to 9
+                    runners | 10    | runners: must be an integer from 1 to 9
+                    runners | three | runners: must be an integer from 1 to 9
                     runners | ''    | runners: needs a value
-                    honest  | maybe | honest: true or false
-                    way     | LEFT  | way: one of UP, DOWN
+                    honest  | maybe | honest: must be true or false
+                    way     | LEFT  | way: must be one of UP, DOWN
                     order   | 3,x   | order: a list of 0..9
                     runners | 9     | ''
                     order   | ''    | ''

@@ -82,10 +82,10 @@ class OptionsViewModelTest {
             delimiter = '|',
             textBlock =
                     """
-                    0  | '' | ''  | maximal depth: a whole number from 1
-                    '' | x  | ''  | maximal states: a whole number from 1
-                    '' | '' | 5x  | maximal time: such as 60s, 5m or 1h
-                    '' | '' | 0s  | maximal time: such as 60s, 5m or 1h
+                    0  | '' | ''  | max depth: must be a positive integer
+                    '' | x  | ''  | max states: must be a positive integer
+                    '' | '' | 5x  | max time: must be a duration such as 60s, 5m or 1h
+                    '' | '' | 0s  | max time: must be a duration such as 60s, 5m or 1h
                     3  | 5  | 60  | ''
                     """)
     void whatDoesNotFitIsSaid(String depth, String states, String time, String problem) {

@@ -135,7 +135,7 @@ class ExploreViewModelTest {
         var told =
                 assertInstanceOf(
                         WayViewModel.State.Told.class, explore.way().stateProperty().get());
-        assertEquals("4 steps on, NeverTwice is false.", told.text());
+        assertEquals("After 4 steps, NeverTwice is violated.", told.text());
         assertEquals(4, current().depth());
         assertEquals(
                 "./ironwright scenario Relay.java --violation NeverTwice",
@@ -227,7 +227,7 @@ class ExploreViewModelTest {
         var answers = explore.scenario().questions();
         answers.answer("false");
         settle();
-        assertEquals("false is not right.", answers.judgedProperty().get());
+        assertEquals("false is incorrect.", answers.judgedProperty().get());
         answers.answer("tr(ue");
         settle();
         assertTrue(answers.judgedProperty().get().startsWith("expected ="));

@@ -47,7 +47,7 @@ class FiguresTest {
                                 "NeverTwice",
                                 "0",
                                 "",
-                                "never asked: there was nothing to judge",
+                                "never evaluated: no matching arguments",
                                 true)),
                 rows);
     }

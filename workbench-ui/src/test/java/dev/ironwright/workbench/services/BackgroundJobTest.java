@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.fixtures.Hands;
@@ -57,6 +58,22 @@ class BackgroundJobTest {
         hands.show();
         assertEquals(List.of("broken"), heard);
         assertEquals(List.of(), hands.failures());
+    }
+
+    @Test
+    void addedTasksBecomeStaleWithTheirRun() {
+        job.add(() -> "stale", heard::add, hands.failures()::add);
+        job.add(() -> List.<String>of().getFirst(), heard::add, hands.failures()::add);
+        var first = job.stillCurrent();
+        job.start(() -> "started", heard::add);
+        var second = job.stillCurrent();
+        job.add(() -> "added", heard::add, hands.failures()::add);
+        hands.work();
+        hands.show();
+        assertEquals(List.of("started", "added"), heard);
+        assertEquals(List.of(), hands.failures());
+        assertFalse(first.getAsBoolean());
+        assertTrue(second.getAsBoolean());
     }
 
     private void start(String name) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Every colour that the window's style sheet looks up by a name has one in both themes.
+/// Checks that both themes define every named colour used by the style sheet.
 class ThemeColoursTest {
 
     private static final Pattern DECLARATION = Pattern.compile("(-[\\w-]+)\\s*:([^;{}]*);");

@@ -43,7 +43,7 @@ class SpecificationLaneTest {
                 List.of("runner0", "runner1", "specification"),
                 both.lanes().stream().map(Sequence.Lane::name).toList());
         assertEquals(
-                List.of(new Sequence.Row(2, 2, "Take"), new Sequence.Row(4, 2, "no such step")),
+                List.of(new Sequence.Row(2, 2, "Take"), new Sequence.Row(4, 2, "not allowed")),
                 both.beside());
     }
 

@@ -93,7 +93,7 @@ class TraceViewModelTest {
                 reason(trace.code().generatedProperty().get()).startsWith("Take has no generated"));
         trace.select(4);
         assertEquals(
-                "The network lost a packet; no code of the model ran.",
+                "The network lost a packet; no model code runs.",
                 reason(trace.code().modelProperty().get()));
     }
 

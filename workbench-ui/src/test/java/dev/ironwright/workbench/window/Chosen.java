@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/// The platform of these tests has no dialogs: a test says beforehand what would be chosen.
+/// A fake for file dialogs that returns paths preset by the test.
 final class Chosen implements Choosers {
 
     final Queue<Path> files = new ArrayDeque<>();

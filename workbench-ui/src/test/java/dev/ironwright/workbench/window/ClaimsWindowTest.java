@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/// Checks claims by clicks and keys in the real window, and keeps pictures of it.
+/// Tests the Claims page with mouse and keyboard input, and saves screenshots.
 class ClaimsWindowTest {
 
     private static final String TANK =
@@ -180,9 +180,10 @@ class ClaimsWindowTest {
             window.picture("39-induction-trace-dark");
             assertTrue(window.text(".banner-headline").endsWith("state after 1 step"));
             assertEquals(
-                    "Some state", window.model().trace().stepsProperty().get().getFirst().title());
+                    "Arbitrary state",
+                    window.model().trace().stepsProperty().get().getFirst().title());
             window.press(KeyCode.CONTROL, KeyCode.F5);
-            assertTrue(window.notices().notices().toString().contains("out of reach"));
+            assertTrue(window.notices().notices().toString().contains("may be unreachable"));
             assertTrue(window.model().run().stateProperty().get() instanceof RunState.Idle);
         }
     }

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Starts a cluster by clicks, asks it, stops a server and starts it again.
+/// Tests starting a cluster, sending requests and restarting a server from the Cluster page.
 class ClusterWindowTest {
 
     @Test

@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What students do by hand: they answer the questions of a scenario, and hunt for a bug.
+/// Tests the student exercises: scenario quiz questions and manual bug hunts.
 class ExercisesWindowTest {
 
     private static final String ASKED =
@@ -55,11 +55,12 @@ class ExercisesWindowTest {
             assertEquals(1, visits(window).path().size());
             assertFalse(window.shows(".choice-list"));
             assertFalse(window.shows("#ways"));
+            assertEquals("2   proposer0: StartBallot", window.text(".question-step"));
             window.picture("90-question");
 
-            answer(window, "2", "2 is not right.");
+            answer(window, "2", "2 is incorrect.");
             assertEquals(1, visits(window).path().size());
-            answer(window, "1", "Right.");
+            answer(window, "1", "Correct.");
             settle(window);
             assertEquals(2, current(window).depth());
             window.picture("91-answered");
@@ -74,8 +75,8 @@ class ExercisesWindowTest {
             assertEquals(
                     ASKED.replaceFirst("promised\n", "promised == 1\n"), Files.readString(mine));
 
-            answer(window, "2", "Right.");
-            answer(window, "none", "Right.");
+            answer(window, "2", "Correct.");
+            answer(window, "none", "Correct.");
             window.until("the actions", () -> window.shows(".choice-list"));
             settle(window);
             assertEquals(4, current(window).depth());

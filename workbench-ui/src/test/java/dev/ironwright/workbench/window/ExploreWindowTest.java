@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Explores by clicks and keys in the real window, and keeps pictures of it.
+/// Tests the Explore page with mouse and keyboard input, and saves screenshots.
 class ExploreWindowTest {
 
     @Test

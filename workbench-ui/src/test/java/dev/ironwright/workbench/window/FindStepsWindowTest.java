@@ -11,7 +11,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Test;
 
-/// In a long trace one looks for a step by what it says.
+/// Tests finding a trace's steps by number, text and changed field.
 class FindStepsWindowTest {
 
     @Test

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Runs parts of a test on the fx thread, and waits there without sleeping.
+/// Runs test code on the JavaFX thread and waits for UI conditions without sleeping.
 final class Fx {
 
     private static final int MOST_SECONDS = 120;

@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// `docs/getting-started.md` is right: its model breaks, its fix holds. Its pictures are the ones
-/// that are taken here.
+/// Checks that the model in `docs/getting-started.md` fails and that its fix holds. Also
+/// captures that page's screenshots.
 class GettingStartedWindowTest {
 
     private static final Path PAGE = Path.of("..", "docs", "getting-started.md");

@@ -24,7 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Tries by clicks to lose what was explored by hand, and fails.
+/// Checks that explorations survive opening a scenario, changing bounds and undoing removals.
 class KeptExplorationsWindowTest {
 
     @Test

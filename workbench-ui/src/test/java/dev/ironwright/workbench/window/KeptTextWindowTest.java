@@ -21,7 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Tries by clicks to lose text, and fails.
+/// Checks that edits survive external file changes, closing the window and crashes.
 class KeptTextWindowTest {
 
     @TempDir private Path folder;

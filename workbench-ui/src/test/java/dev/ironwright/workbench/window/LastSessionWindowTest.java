@@ -11,7 +11,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Test;
 
-/// The next start opens what was open.
+/// Checks that the last model and page are restored at startup.
 class LastSessionWindowTest {
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The lecture on view changes in `course/view-changes/lesson.md` can be given with the keys that it names.
+/// Follows the keyboard instructions of the lecture in `course/view-changes/lesson.md`.
 class LectureWindowTest {
 
     private static final String PROTOCOL = "viewstamped-replication";

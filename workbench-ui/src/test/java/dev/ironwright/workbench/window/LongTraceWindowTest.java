@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/// What helps in an execution of which most steps are heartbeats.
+/// Tests watches, step collapsing, host hiding and comparison on a long trace of heartbeats.
 class LongTraceWindowTest {
 
     /// A leader that writes to its log after every twenty heartbeats.
@@ -100,7 +100,7 @@ class LongTraceWindowTest {
         window.press(KeyCode.DOWN);
         window.press(KeyCode.ENTER);
         window.until("where they differ", () -> window.shows("#divergence"));
-        assertEquals("They differ from step 17", window.text("#divergence"));
+        assertEquals("Traces differ from step 17", window.text("#divergence"));
         window.click("#divergence");
         assertEquals(16, step(window));
         window.until("both states", () -> window.all(".card-changed").size() == 2);

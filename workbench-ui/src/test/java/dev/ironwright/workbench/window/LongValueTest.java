@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Of a long list one sees what changed, and all of it on demand.
+/// Checks that unchanged elements of a long list are collapsed and can be expanded.
 class LongValueTest {
 
     record Server(List<Integer> log) {}

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A server is a follower, a candidate or a leader, and one sees which.
+/// Checks that Raft's state machine diagram follows the selected step of a trace.
 class MachineWindowTest {
 
     private static final PseudoClass NOW = PseudoClass.getPseudoClass("now");

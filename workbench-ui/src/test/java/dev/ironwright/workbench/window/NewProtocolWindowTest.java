@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
-/// Whoever has no protocol yet begins with one that holds.
+/// Checks that a project created from a template compiles and satisfies its claims.
 class NewProtocolWindowTest {
 
     @Test

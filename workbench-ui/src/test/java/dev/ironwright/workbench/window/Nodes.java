@@ -6,7 +6,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
-/// What is seen of nodes in a window.
+/// Test utilities for the position, visibility and text of JavaFX nodes.
 final class Nodes {
 
     private Nodes() {}

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/// Goes on from a state of a trace, by clicks and keys in the real window.
+/// Tests searching from a selected state, and the display of its position in a proof chain.
 class OnwardWindowTest {
 
     @Test

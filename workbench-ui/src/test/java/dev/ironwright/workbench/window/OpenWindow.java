@@ -41,7 +41,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// The real window with the real services, with hands to drive it.
+/// A test driver that opens the workbench with real services and simulates user input.
 final class OpenWindow implements AutoCloseable {
 
     private static final Bounds EMPTY = new BoundingBox(0, 0, 0, 0);

@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A state looks as the author of the protocol has drawn it, and changes as one walks.
+/// Tests the display and export of custom state pictures, histories and state graphs.
 class PictureWindowTest {
 
     @Test

@@ -18,7 +18,7 @@ import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
-/// Writes pictures of the window to `target/screenshots`.
+/// Writes screenshots to `target/screenshots`.
 final class Pictures {
 
     private static final Path FOLDER = Path.of("target", "screenshots");

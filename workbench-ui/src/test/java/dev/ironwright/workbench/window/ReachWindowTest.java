@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The keyboard reaches what can be used, and a screen reader has a name for it.
+/// Checks that every control is reachable by keyboard and has an accessible name.
 class ReachWindowTest {
 
     /// Enter, Up and Down do the same.

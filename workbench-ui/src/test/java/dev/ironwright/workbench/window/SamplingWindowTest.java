@@ -12,7 +12,7 @@ import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Test;
 
-/// Estimates and walks by clicks and keys in the real window.
+/// Tests size estimation and random simulation from the Search page.
 class SamplingWindowTest {
 
     @Test

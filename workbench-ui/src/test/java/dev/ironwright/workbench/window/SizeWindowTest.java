@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.stream.Stream;
 
-/// The window is read from the back row.
+/// Tests window zoom and presentation mode.
 class SizeWindowTest {
 
     @Test

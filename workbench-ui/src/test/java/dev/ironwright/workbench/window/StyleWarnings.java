@@ -10,7 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/// What JavaFX logs of style sheets that it cannot apply.
+/// Collects JavaFX CSS warnings and fails the test if there are any.
 final class StyleWarnings extends Handler {
 
     /// Kept here, since loggers that nobody refers to are forgotten with their handlers.

@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Traces leave the window as files, and come back.
+/// Tests exporting a trace, reopening it and comparing it with the saved copy.
 class TraceFilesWindowTest {
 
     @Test
@@ -60,7 +60,7 @@ class TraceFilesWindowTest {
             window.press(KeyCode.UP);
             window.press(KeyCode.ENTER);
             window.until("both", () -> window.shows("#divergence"));
-            assertEquals("The same steps", window.text("#divergence"));
+            assertEquals("Identical steps", window.text("#divergence"));
         }
     }
 }

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Mutants, the implementation as files, and the atomic steps of a trace.
+/// Tests mutation testing, code generation and trace reduction from the window.
 class TrialsWindowTest {
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Asks why, by clicks and keys in the real window, of every kind of claim that can fail.
+/// Checks the explanation shown for each kind of failed claim.
 class WhyPanesWindowTest {
 
     @ParameterizedTest(name = "{0}")
@@ -30,7 +30,7 @@ class WhyPanesWindowTest {
                     lasso      | alternating-bit:unlucky          | | SentIsTaken | counterexample is fair
                     link       | lock:keeps-the-lock | fair=true  | EveryHostGetsTheLock | waits for Grant
                     truncated  | alternating-bit | fair=true      | SentIsTaken | truncated by
-                    vacuous    | lock | lastEpoch=1               | EpochGrows | Nothing that it ranges over
+                    vacuous    | lock | lastEpoch=1               | EpochGrows | The claim was never evaluated
                     """)
     void aClaimThatFailsSaysWhy(
             String kind, String spec, String bound, String claim, String expected) {

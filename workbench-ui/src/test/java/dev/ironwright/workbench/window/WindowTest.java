@@ -24,7 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Drives the real window and keeps pictures of it for a person to look at.
+/// End-to-end tests of opening, editing and checking models, with screenshots.
 class WindowTest {
 
     @Test

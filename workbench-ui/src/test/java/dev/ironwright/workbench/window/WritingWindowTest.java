@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Writes a model with the keys that help.
+/// Tests the editor's indentation, completion, renaming, replacement and error markers.
 class WritingWindowTest {
 
     private static final String EDITOR = ".source .styled-text-area";

@@ -1,4 +1,4 @@
-/// Tests that drive the real window, on a platform without a display.
+/// Tests that drive the workbench on a headless JavaFX platform.
 @NullMarked
 package dev.ironwright.workbench.window;
 

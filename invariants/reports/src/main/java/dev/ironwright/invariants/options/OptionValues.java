@@ -37,7 +37,7 @@ public final class OptionValues {
                 option,
                 text,
                 "a whole number %s, such as %s 4".formatted(range, option),
-                "a whole number from 1" + (most < Integer.MAX_VALUE ? " to " + most : ""));
+                most < Integer.MAX_VALUE ? "an integer " + range : "a positive integer");
     }
 
     /// A time such as `500ms`, `60s`, `5m` or `1h`.
@@ -48,7 +48,7 @@ public final class OptionValues {
                     option,
                     text,
                     "a duration such as 500ms, 60s, 5m or 1h",
-                    "such as 60s, 5m or 1h");
+                    "a duration such as 60s, 5m or 1h");
         }
         var number = Long.parseLong(match.group(1));
         var time =
@@ -70,7 +70,10 @@ public final class OptionValues {
         var match = MEMORY.matcher(text);
         if (!match.matches()) {
             throw OptionException.noSuchValue(
-                    option, text, "an amount of memory such as 512m or 4g", "such as 512m or 4g");
+                    option,
+                    text,
+                    "an amount of memory such as 512m or 4g",
+                    "a size such as 512m or 4g");
         }
         long number = Long.parseLong(match.group(1));
         long bytes = match.group(2).equalsIgnoreCase("g") ? number << 30 : number << 20;

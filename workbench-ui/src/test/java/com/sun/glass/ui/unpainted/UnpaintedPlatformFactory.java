@@ -7,9 +7,8 @@ import com.sun.glass.ui.headless.HeadlessApplication;
 import com.sun.glass.ui.headless.HeadlessPlatformFactory;
 import com.sun.glass.ui.headless.HeadlessView;
 
-/// JavaFX's headless platform without its screen, which `-Dglass.platform=Unpainted` finds by this name.
-///
-/// Nobody looks at it, and painting it after every change takes long: pictures are taken of scenes.
+/// A headless JavaFX platform that skips screen painting to speed up tests. Select it with
+/// `-Dglass.platform=Unpainted`. Scene snapshots still work.
 public final class UnpaintedPlatformFactory extends HeadlessPlatformFactory {
 
     @Override
@@ -24,7 +23,7 @@ public final class UnpaintedPlatformFactory extends HeadlessPlatformFactory {
         }
     }
 
-    /// One pixel large when it is painted, and as large as its window when the scene is laid out.
+    /// A view that reports its full size for layout, but one pixel for painting.
     private static final class UnpaintedView extends HeadlessView {
         private boolean isChanging;
 
