@@ -1,8 +1,8 @@
 name: Check protocols with Ironwright
-description: Explores every state of distributed protocols, and shows how a claim breaks in the summary of the job
+description: Model-checks distributed protocols and shows counterexamples in the job summary
 inputs:
   protocols:
-    description: Java files, seeded bugs of them (Ticket.java:keeps-it), or folders, of which every protocol is checked; one a line
+    description: The Java files, seeded bugs (Ticket.java:keeps-it) or source folders to check, one per line
     required: true
   options:
     description: Options of `ironwright check`, such as `--max-time 5m --set hosts=4`

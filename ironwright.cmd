@@ -1,7 +1,7 @@
 @echo off
-rem Ironwright: the window without arguments, the command line with them.
+rem Starts Ironwright: runs a command, or opens the window if there is none.
 rem     ironwright [COMMAND ...]
-rem In a checkout it builds itself when it must. IRONWRIGHT_JAVA_OPTS is handed to java. Elsewhere: ironwright.
+rem In a checkout, rebuilds first if needed. IRONWRIGHT_JAVA_OPTS is passed to java. Elsewhere: ironwright.
 setlocal EnableExtensions DisableDelayedExpansion
 set "root=%~dp0"
 set "app=%root%launcher\target\ironwright"
@@ -24,7 +24,7 @@ if not defined java (
 
 if defined installed goto built
 
-rem Compiled once the first build has run: that starts faster than the source.
+rem Prefer the compiled build program, which starts faster than its source.
 set "classes=%root%launcher\target\start\classes"
 set build="%root%launcher\src\main\java\dev\ironwright\launcher\build\Build.java"
 if exist "%classes%\dev\ironwright\launcher\build\Build.class" set build=-cp "%classes%" dev.ironwright.launcher.build.Build
@@ -32,7 +32,7 @@ if exist "%classes%\dev\ironwright\launcher\build\Build.class" set build=-cp "%c
 if errorlevel 1 exit /b %ERRORLEVEL%
 
 :built
-rem Two collectors would stop the JVM: the user's own counts. A search keeps to --memory by itself.
+rem The JVM rejects two collectors, so the user's choice wins. The search enforces --memory itself.
 set search="@%settings%\collector.options"
 for %%o in (%JDK_JAVA_OPTIONS% %JAVA_TOOL_OPTIONS% %IRONWRIGHT_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "search="
 set options=%search% -XX:MaxRAMPercentage=75
@@ -43,7 +43,7 @@ if not "%~1"=="window" goto start
 :window
 set options=--module-path "%app%\javafx" --add-modules javafx.controls --enable-native-access=javafx.graphics
 
-rem Ironwright writes UTF-8; the console gets its own code page back.
+rem Ironwright writes UTF-8; the console's code page is restored afterwards.
 :start
 for /f "tokens=2 delims=:." %%p in ('chcp') do set "page=%%p"
 chcp 65001 >nul 2>&1

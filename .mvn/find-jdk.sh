@@ -1,5 +1,5 @@
 # Sourced by mvnw and ironwright: points JAVA_HOME at a JDK of release 25 or newer.
-# The first that fits wins: IRONWRIGHT_JAVA_HOME, JAVA_HOME, the java on the PATH, the usual folders.
+# Search order: IRONWRIGHT_JAVA_HOME, JAVA_HOME, the java on the PATH, the usual folders.
 
 ironwright_release=25
 
@@ -40,7 +40,7 @@ ironwright_find_jdk() {
     fi
   done
   ironwright_home=${HOME:-/nonexistent}
-  # Only the last word is a pattern list, so a script that sourced us may keep globbing off.
+  # Enable globbing for the patterns below; the caller's setting is restored afterwards.
   case $- in *f*) ironwright_noglob=true ;; *) ironwright_noglob=false ;; esac
   set +f
   for ironwright_jdk in \

@@ -1,5 +1,5 @@
-# Sourced by mvnw and ironwright: chooses a UTF-8 locale where there is none, as under cron.
-# The JVM reads arguments and the names of files in the locale's encoding, and ASCII loses letters.
+# Sourced by mvnw and ironwright: chooses a UTF-8 locale if none is set, as under cron.
+# The JVM reads arguments and the names of files in the locale's encoding, so ASCII would corrupt other characters.
 
 case $(locale charmap 2>/dev/null) in
 '' | ANSI_X3.4-1968 | US-ASCII | ASCII)

@@ -1,9 +1,9 @@
 # Sourced by ironwright, in a checkout and where it is installed: starts java with "$@".
 #     app      the folder with ironwright.jar
-#     options  the folder with what is always given to java
-#     command  what users type
+#     options  the folder with the JVM option files
+#     command  the program name shown in messages
 
-# The heap may take what --memory gives; the search sees to it that heap and set together do not.
+# --memory sets the heap limit. The search keeps the heap plus the visited set within it.
 first=-Xms256m
 most=
 previous=
@@ -20,7 +20,7 @@ for word in "$@"; do
   case $word in --memory) previous=$word ;; *) previous= ;; esac
 done
 
-# Two collectors, or a heap that begins above its limit, would stop the JVM: the user's own count.
+# The JVM rejects two collectors, or an initial heap above the maximum, so user options win.
 collector=@$options/collector.options
 for option in ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${IRONWRIGHT_JAVA_OPTS-}; do
   case $option in
@@ -41,7 +41,7 @@ if [ $# -eq 2 ] || [ "$3" = window ]; then
     --enable-native-access=javafx.graphics "$@"
 fi
 if [ -f "$cache" ] && read -r place <"$app/ironwright.place" && [ "$place" = "$app" ]; then
-  # Silent about a cache that another JDK made: it only saves time.
+  # A cache from another JDK is silently ignored, since it only speeds up the start.
   set -- -XX:AOTCache="$cache" -XX:AOTMode=auto "$@"
 fi
 # shellcheck disable=SC2086 # options are words

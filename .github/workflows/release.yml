@@ -1,4 +1,4 @@
-# Packages of three systems for a version that is tagged, a draft of its release, and recipes for package managers.
+# For a version tag, builds packages on three platforms, drafts the release and writes package manager recipes.
 name: release
 on:
   push:

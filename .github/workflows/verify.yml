@@ -1,4 +1,4 @@
-# All gates and tests on Linux; on macOS and Windows, that Ironwright builds itself and finds what it should.
+# Runs lint and tests on Linux, and a build and smoke test on macOS and Windows.
 name: verify
 on: [push, pull_request]
 permissions:

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Measures Ironwright as a whole process beside SPIN and beside the machine's own random reads, in one run.
+# Compares Ironwright's end-to-end run time with SPIN and with the machine's random memory read rate.
 #     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores]
-# --only        the workloads whose name contains NAME
-# --repeat      runs of each; medians are printed (3)
+# --only        runs only the workloads whose name contains NAME
+# --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
 # --write       puts the table into docs/benchmarks.md
-# --large       instead: the large IronRSL and IronKV for so many seconds each, with their tables' memory
+# --large       instead: throughput and cache memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
-# --start       instead: when the window is drawn, and how long "list" takes, each ten times; needs no screen
-# --tuples      instead: claims by remembered tuples beside asking about all tuples in each state
+# --start       instead: start-up time of the window and of "list", median of ten; needs no display
+# --tuples      instead: incremental against exhaustive invariant evaluation
 # --allocation  instead: JMH on the hot loop with the allocation profiler
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -90,7 +90,7 @@ if [ -n "$tuples" ]; then
         dev.ironwright.invariants.claims.Incremental $model
     done
     echo
-    echo "Claims about states, one worker. Measured with \`./ironwright bench --tuples\`"
+    echo "State invariants, one worker. Measured with \`./ironwright bench --tuples\`"
     machine
   } >"$work/report"
   cat "$work/report"
@@ -187,7 +187,7 @@ medians() {
   done | paste -sd ' '
 }
 
-# seconds, seconds of processor time and MiB of what was timed
+# wall time, CPU time and peak MiB of the last timed command
 cost() { tail -n 1 "$work/cost" | awk '{printf "%s %.2f %d\n", $1, $2 + $3, $4 / 1024}'; }
 
 ours() { # workers, file, distinct, generated, arguments
@@ -201,7 +201,7 @@ ours() { # workers, file, distinct, generated, arguments
   found=$(number distinctStates <"$work/out")
   made=$(number generatedStates <"$work/out")
   if [ "$found" != "$wanted" ] || [ "${generated:-$made}" != "$made" ]; then
-    say "wrong count: $* distinct=$found wanted=$wanted generated=$made wanted=$generated"
+    say "Wrong state count for $*: $found distinct (expected $wanted), $made generated (expected ${generated:-any})."
     exit 1
   fi
   cost >>"$into"
@@ -218,7 +218,7 @@ spin_takes() { # file, distinct
   found=$(sed -n 's/^ *\([0-9.e+]*\) states, stored.*/\1/p' "$work/out" | awk 'NR == 1 {printf "%d", $1}')
   # lock-ring has one more, before its start
   if [ "$((found - $2))" != 0 ] && [ "$((found - $2))" != 1 ]; then
-    say "SPIN counts otherwise: distinct=$found wanted=$2"
+    say "SPIN found $found distinct states, but $2 were expected."
     exit 1
   fi
   cost >>"$1"
@@ -243,7 +243,7 @@ reads() { # words, threads
 "$root/ironwright" list >/dev/null # builds what is missing
 with_spin=''
 if command -v spin >/dev/null && command -v gcc >/dev/null; then with_spin=yes; else
-  say "SPIN is left out: it needs spin and gcc."
+  say "Skipping SPIN. Install spin and gcc to include it."
 fi
 
 table=$work/table

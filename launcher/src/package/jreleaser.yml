@@ -1,9 +1,9 @@
-# Recipes for package managers, from what `./ironwright package` made on each system: see .github/workflows/release.yml.
+# Recipes for package managers, from the output of `./ironwright package` on each system: see .github/workflows/release.yml.
 # The owner of the repository is that of the workflow; tokens come from its secrets.
 project:
   name: ironwright
   version: "@version@"
-  description: Explores every state of a distributed protocol written in Java
+  description: Model checker for distributed protocols written in Java
   longDescription: >-
     A workbench for distributed protocols: write one as Java records, explore every state within bounds, see how a
     claim breaks, and run what was checked.
@@ -29,7 +29,7 @@ release:
     changelog: {formatted: ALWAYS}
 
 distributions:
-  # With a Java of its own.
+  # Includes a Java runtime.
   ironwright:
     type: JLINK
     executable: {name: ironwright, windowsExtension: cmd}
@@ -41,7 +41,7 @@ distributions:
     scoop: {active: RELEASE}
     sdkman: {active: RELEASE, consumerKey: "{{Env.SDKMAN_KEY}}", consumerToken: "{{Env.SDKMAN_TOKEN}}"}
 
-  # For a JDK 25 that is there.
+  # Requires an installed JDK 25.
   ironwright-jdk:
     type: JAVA_BINARY
     executable: {name: ironwright, windowsExtension: cmd}
