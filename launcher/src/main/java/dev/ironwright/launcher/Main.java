@@ -13,7 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Where the process begins: the window without arguments, the command line with them.
+/// The entry point. Opens the window if there are no arguments, and otherwise runs a command.
 public final class Main {
 
     private static final int BUFFER = 1 << 13;
@@ -34,13 +34,13 @@ public final class Main {
         System.exit(exit);
     }
 
-    /// Does what a command line says, away from any terminal, and returns the exit code.
+    /// Runs a command line without a terminal, and returns its exit code.
     public static int run(String[] args, PrintStream out, PrintStream err) {
         return new Commands(new Console(out, err, ProcessEnvironment.unwatched()))
                 .run(List.of(args));
     }
 
-    /// In UTF-8 whatever the locale, as JSON demands.
+    /// Uses UTF-8 in every locale, as JSON requires.
     private static PrintStream stream(ProcessOutput output) {
         return new PrintStream(
                 new BufferedOutputStream(output, BUFFER), true, StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-/// The command line. Start at [Main]; each command is a class in `cli`.
+/// The command-line application. [Main] is the entry point; each command is a class in `cli`.
 @NullMarked
 package dev.ironwright.launcher;
 

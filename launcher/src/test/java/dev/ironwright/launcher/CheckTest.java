@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// `check`, from the words of a command line to the exit code.
+/// End-to-end tests of the `check` command.
 class CheckTest {
 
     @TempDir private Path folder;

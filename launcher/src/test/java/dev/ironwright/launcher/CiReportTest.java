@@ -17,7 +17,7 @@ import java.nio.file.Path;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
-/// What continuous integration reads of a check.
+/// Tests the JUnit XML and SARIF reports of `check`.
 class CiReportTest {
 
     private static final String MODEL = "lock:forgets-the-epoch";

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/// The commands that do not explore, and what a person may get wrong.
+/// Tests usage errors and the commands that run no search.
 class CommandsTest {
 
     @Test
@@ -90,7 +90,7 @@ class CommandsTest {
         var run = Run.of("--help");
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("  generate "), run.out());
-        assertTrue(run.out().contains("   12  a claim is violated"), run.out());
+        assertTrue(run.out().contains("   12  safety violation"), run.out());
     }
 
     @ParameterizedTest
@@ -105,8 +105,8 @@ class CommandsTest {
                     Mine.java                  | Did you mean ./ironwright check Mine.java?
                     check lock --worker 2      | Did you mean --workers?
                     check lock --exspect holds | Did you mean --expect?
-                    --workers 2                | a command comes before its options
-                    check lock paxos           | one thing at a time
+                    --workers 2                | expected a command before the option
+                    check lock paxos           | too many arguments for check: paxos
                     check                      | MODEL
                     generate lock              | --out lock
                     completion tcsh            | one of [bash, zsh, fish]

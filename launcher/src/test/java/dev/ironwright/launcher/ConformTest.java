@@ -92,7 +92,7 @@ class ConformTest {
                                 logs().toString()));
         try (var out = launched.process().inputReader()) {
             var line = out.readLine();
-            while (line != null && !line.contains("last answer: hello")) {
+            while (line != null && !line.contains("last response: hello")) {
                 line = out.readLine();
             }
             assertNotNull(line);

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `course pack`: what students get of a lab.
+/// Tests the student archive that `course pack` builds.
 class CourseTest {
 
     private static final Path COURSE = Path.of("../course/lock");

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `estimate`: how many states there are, and what makes them many.
+/// Tests the `estimate` command, which predicts the size of a state space.
 class EstimateTest {
 
     @Test

@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// That a failure says of which tuples, in which part, and whether there was a witness.
+/// Tests that a violation report identifies the failing arguments, conjunct and witness.
 class FailuresTest {
 
     @TempDir private Path folder;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Whole processes that may not write large files, as on a disk that is full.
+/// Simulates a full disk by running commands under a file size limit.
 class FullDiskTest {
 
     /// In blocks of 512 bytes, or of 1024.

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// `generate`: an implementation is written only when it answers as the model does.
+/// Tests that `generate` writes an implementation only if it agrees with the model.
 class GenerateTest {
 
     @TempDir private Path folder;

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `grade`: submissions in processes of their own.
+/// Tests the `grade` command, which runs each submission in a separate process.
 class GradeTest {
 
     private static final String LAB = "../course/lock";
@@ -41,7 +41,7 @@ class GradeTest {
         var last = run.json().getAsJsonArray("levels").get(3).getAsJsonObject();
         assertEquals("ended", last.get("verdict").getAsString());
         assertEquals(
-                "The time of the submission was over: --max-time=3s.",
+                "The submission exceeded the time limit of 3 s (--max-time).",
                 last.get("message").getAsString());
         assertTrue(
                 ProcessHandle.current()

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
-/// `induct`: whether invariants are inductive.
+/// Tests the `induct` command, which checks whether invariants are inductive.
 class InductTest {
 
     private static final String[] PROOF = {

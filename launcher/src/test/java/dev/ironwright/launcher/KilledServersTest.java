@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Servers as processes that are killed under load: every write that was answered is still there.
+/// Tests that acknowledged writes survive when server processes are killed under load.
 class KilledServersTest {
 
     private static final int CLIENTS = 8;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/// That a search which is killed at any moment goes on and finds what it would have found.
+/// Tests that a killed search resumes with the same result as an uninterrupted one.
 class KilledTest {
 
     private static final List<String> ASKED =

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A command line in a process of its own.
+/// Runs an Ironwright command in a child process, for tests.
 record Launched(Process process) {
 
     static Launched of(List<String> words) throws IOException {

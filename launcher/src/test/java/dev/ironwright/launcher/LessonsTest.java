@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Every command of the course can be given, and prints what its page says behind `#`.
+/// Runs every command in the course pages, and compares its output with the `#` comment.
 class LessonsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

@@ -10,7 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/// Numbers beyond what makes sense are refused before anything is allocated.
+/// Tests that out-of-range numbers are rejected before any memory is allocated.
 class LimitsTest {
 
     @ParameterizedTest

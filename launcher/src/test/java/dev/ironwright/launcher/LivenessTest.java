@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `liveness`: what must happen, why, and how far along a state is.
+/// Tests the `liveness` command: verdicts, explanations and progress along proof chains.
 class LivenessTest {
 
     @TempDir private Path folder;
@@ -125,9 +125,9 @@ class LivenessTest {
     @CsvSource(
             textBlock =
                     """
-                    lock:goes-nowhere, :9, no such state
-                    lock,              :2, does not accept
-                    peterson,          '', claims no chain
+                    lock:goes-nowhere, :9, has no state 9
+                    lock,              :2, cannot take step 2
+                    peterson,          '', no liveness proof chain
                     """)
     void whereItCannotSayItIsRefused(String model, String place, String why) {
         var run = liveness(model, "--at", goingNowhere() + place);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// A million requests of a thousand clients, answered by servers whose heaps could not hold them all.
+/// Tests that server memory stays bounded over a million requests from a thousand clients.
 class ManyRequestsTest {
 
     private static final int CLIENTS = 1_000;

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `mutate`: which claims notice when a model is changed.
+/// Tests the `mutate` command, which reports the claims that detect each mutant.
 class MutateTest {
 
     @TempDir private Path folder;
@@ -108,8 +108,8 @@ class MutateTest {
             delimiter = '|',
             textBlock =
                     """
-                    --jars                         | --jars is about the mutants that --save keeps
-                    --save {}                      | there is something already
+                    --jars                         | --jars requires --save DIR
+                    --save {}                      | exists and is not an empty folder
                     --save {}/new --fate dead      | --fate
                     --save {}/new --for {}/none    | a file with a name on each line
                     --save {}/new --network lossy  | --network

@@ -23,7 +23,7 @@ import java.util.List;
 
 import javax.tools.ToolProvider;
 
-/// `new`: what it writes compiles, and its own tests pass.
+/// Tests that the project created by `new` compiles and passes its own tests.
 class NewTest {
 
     @TempDir private Path folder;
@@ -93,7 +93,7 @@ class NewTest {
         for (var taken : List.of(folder, folder.resolve("precious.txt"))) {
             var run = Run.of("new", taken.toString());
             assertEquals(151, run.exit());
-            assertTrue(run.err().contains("nothing was written"), run.err());
+            assertTrue(run.err().contains("Nothing was written"), run.err());
         }
         assertArrayEquals(new String[] {"precious.txt"}, folder.toFile().list());
     }

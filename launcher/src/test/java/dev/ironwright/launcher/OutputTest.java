@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What a command writes replaces nothing but what a command wrote.
+/// Tests that commands overwrite only unmodified files that Ironwright wrote.
 class OutputTest {
 
     private static final int FOUND = 12;

@@ -113,7 +113,7 @@ class ProjectTest {
 
     @Test
     void aMissingEntryIsRejected() {
-        expect(151, "entry=gone.jar", "check", model, "--class-path", "gone.jar");
+        expect(151, "jar or folder: gone.jar", "check", model, "--class-path", "gone.jar");
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// `reduce`, from the words of a command line to the exit code.
+/// End-to-end tests of the `reduce` command.
 class ReduceTest {
 
     @TempDir private Path folder;
@@ -114,7 +114,7 @@ class ReduceTest {
                 """);
         var run = Run.of("reduce", file("bad.jsonl"));
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("line=2"), run.err());
+        assertTrue(run.err().contains("line 2 "), run.err());
     }
 
     /// The seeded bug: a host that was not meant to be asked throws.

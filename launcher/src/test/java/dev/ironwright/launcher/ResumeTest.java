@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `resume` of a model that is not as it was, and of one that is.
+/// Tests the `resume` command with changed and unchanged models.
 class ResumeTest {
 
     private static final String MODEL =

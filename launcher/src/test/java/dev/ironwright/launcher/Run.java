@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/// A command line that was run to its end, with what it printed.
+/// The exit code and captured output of a command run by a test.
 record Run(int exit, String out, String err) {
 
     static Run of(String... words) {

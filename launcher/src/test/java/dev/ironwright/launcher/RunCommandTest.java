@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `run`, as somebody at a prompt sees it.
+/// Tests the output and errors of the `run` command.
 class RunCommandTest {
 
     @TempDir Path folder;
@@ -28,17 +28,17 @@ class RunCommandTest {
                     """
                     lock --clients 3             | --clients needs --bench, as in --bench 10s
                     lock --value-size 3          | --value-size needs --bench
-                    lock --replica 0             | missing=--config
-                    lock --config none.conf      | missing=--replica
+                    lock --replica 0             | missing --config
+                    lock --config none.conf      | missing --replica
                     lock --replica 0 --config none.conf | none.conf
-                    lock --replica 0 --config none.conf --set hosts=4 | --set is said by the configuration
-                    lock --replica 0 --config none.conf --transport udp | --transport is said by the configuration
-                    lock --transport quic        | --transport=quic wanted=tcp or udp
-                    lock --app counter           | no such parameter: wanted=application
+                    lock --replica 0 --config none.conf --set hosts=4 | --set applies only to run --local
+                    lock --replica 0 --config none.conf --transport udp | --transport applies only to run --local
+                    lock --transport quic        | --transport: quic; expected tcp or udp
+                    lock --app counter           | no such parameter: application
                     lock --app Mine.java         | such as iron-rsl; there is none in lock
-                    lock --set nonsense=1        | no such parameter: wanted=nonsense
+                    lock --set nonsense=1        | no such parameter: nonsense
                     lock --local none            | --local
-                    lock --bench 1s              | serves no clients
+                    lock --bench 1s              | requires a protocol that serves clients
                     peterson                     | shared variables
                     """)
     void saysWhatItCannotDo(String words, String why) {

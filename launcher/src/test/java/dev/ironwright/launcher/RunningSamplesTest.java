@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// What is generated runs, in one process and without a network.
+/// Runs generated sample protocols in one process, without a network.
 class RunningSamplesTest {
 
     private static final int STEPS = 1_000;

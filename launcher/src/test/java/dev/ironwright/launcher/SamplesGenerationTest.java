@@ -60,8 +60,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Every built-in protocol that is made of hosts and messages is generated: every cell that an
-/// exploration reaches is run through what was generated, and its hosts run.
+/// Generates code for every built-in message-passing protocol, tests it against each explored
+/// transition, and runs its hosts.
 class SamplesGenerationTest {
 
     /// The protocols with bounds that are explored quickly and leave no action out.

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/// `scenario`: a story is told, what is no longer so is found, and a way on is shown.
+/// Tests the `scenario` command: replay, mismatch reports and continuation search.
 class ScenarioTest {
 
     private static final String STORY =
@@ -77,7 +77,7 @@ class ScenarioTest {
         var run = Run.of("scenario", name);
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().startsWith("A vote is carried over\n"), run.out());
-        assertTrue(run.out().contains("      * It proposes what it was told of"), run.out());
+        assertTrue(run.out().contains("      * proposer1 proposes the reported value"), run.out());
         assertTrue(run.out().contains("      ✓ reaches AdoptsAVote"), run.out());
         assertTrue(run.verdict().startsWith("Replayed: 17 steps"), run.verdict());
     }
@@ -122,7 +122,7 @@ class ScenarioTest {
                         "--until",
                         "host0.held == false");
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("once every question"), run.err());
+        assertTrue(run.err().contains("has open questions"), run.err());
     }
 
     @Test
@@ -247,7 +247,8 @@ class ScenarioTest {
     void aSearchThatIsCutEndsWith78() {
         var run = Run.of("scenario", "lock", "--until", "host0.epoch == 4", "--max-depth", "3");
         assertEquals(78, run.exit());
-        assertTrue(run.verdict().startsWith("Not found: where host0.epoch == 4."), run.verdict());
+        var expected = "Not found: a state where host0.epoch == 4.";
+        assertTrue(run.verdict().startsWith(expected), run.verdict());
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// The built-in services that keep a map for their clients. A write answers with the value before.
+/// The built-in key-value services under test. A write returns the previous value.
 enum Service {
     IRON_RSL("iron-rsl") {
         @Override

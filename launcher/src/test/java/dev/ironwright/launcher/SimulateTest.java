@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
-/// `simulate`: random walks that the same seed takes again.
+/// Tests the `simulate` command, including reproducibility by seed.
 class SimulateTest {
 
     @TempDir private Path folder;

@@ -39,7 +39,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The generated services in trouble of all kinds: to their clients they are one machine.
+/// Tests that generated services behave like a single machine under injected faults.
 class SimulatedServicesTest {
 
     private static final int CLIENTS = 3;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// The generated hosts of a model in one process, with packets in any order, which write logs.
+/// Runs a model's generated hosts in one process, reordering packets and writing step logs.
 final class SimulatedSystem implements AutoCloseable {
 
     private static final long NOW = 1_800_000_000_000L;

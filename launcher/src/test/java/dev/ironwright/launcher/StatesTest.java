@@ -219,7 +219,7 @@ class StatesTest {
         assertTrue(Files.readString(file).contains("s0 --> s1 : host0 Grant\n"));
         var large = Run.of("states", "paxos", "--host", "system", "--max-states", "5000");
         assertEquals(151, large.exit());
-        assertTrue(large.err().contains("too many states to look at each"), large.err());
+        assertTrue(large.err().contains("too many states for a state diagram"), large.err());
     }
 
     /// A limit on levels holds for the graph; one on states does not make a large system small.
@@ -230,7 +230,7 @@ class StatesTest {
         assertEquals(3, levels.json().getAsJsonArray("nodes").size(), levels.err());
         var large = Run.of(with(system, "states", "paxos", "--max-states", "100"));
         assertEquals(151, large.exit(), large.err());
-        assertTrue(large.err().contains("too many states to look at each"), large.err());
+        assertTrue(large.err().contains("too many states for a state diagram"), large.err());
     }
 
     private static String[] with(List<String> more, String... options) {

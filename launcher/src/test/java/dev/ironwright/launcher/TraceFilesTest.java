@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// Traces of every kind of protocol come back from their files as what they were.
+/// Tests that traces of every kind of protocol survive a round trip through a file.
 class TraceFilesTest {
 
     private static final int STEPS = 12;

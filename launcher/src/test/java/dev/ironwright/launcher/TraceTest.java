@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// `trace`: what `check --trace` wrote is accepted, and what was changed in it is refused.
+/// Tests that `trace` accepts the output of `check --trace` and rejects altered traces.
 class TraceTest {
 
     @TempDir private Path folder;

@@ -15,8 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A check that holds for want of anything to break it says so: a model without such a gap, and with
-/// each kind of them put in.
+/// Tests that `check` warns about each kind of vacuous pass, and not about a sound model.
 class VacuityTest {
 
     private static final String LAMPS =

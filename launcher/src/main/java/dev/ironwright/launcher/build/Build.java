@@ -19,13 +19,11 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Builds the workbench unless it is newer than all its sources.
-///
-/// The start scripts run this file as source, before anything is compiled: it needs the JDK only, and
-/// nothing but files of its own package.
+/// Rebuilds Ironwright if a source file has changed. The start scripts run this file as source,
+/// before anything is compiled, so it may use only the JDK and its own package.
 public final class Build {
 
-    /// What the process ends with when Maven failed, and when a file cannot be written.
+    /// The exit codes for a failed Maven build and for an I/O error.
     private static final int FAILED = 1;
 
     private static final int SYSTEM = 153;
@@ -36,7 +34,7 @@ public final class Build {
     private static final String WINDOW = "window.aot";
     private static final int MOST_MINUTES = 3;
 
-    /// What is checked to find out which classes a check needs.
+    /// The model checked in the training run for the ahead-of-time cache.
     private static final String TRAINED =
             "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
@@ -60,17 +58,17 @@ public final class Build {
         stamp = app.resolve("stamp");
     }
 
-    /// Builds when it must, and ends the process with 0 when all is up to date.
+    /// Builds if necessary, and exits with status 0 on success.
     ///
     /// @param args the folder of the checkout
     public static void main(String[] args) throws InterruptedException {
         System.exit(new Build(Path.of(args[0]).normalize(), System.err).run());
     }
 
-    /// Builds when it must, and returns what the process ends with.
+    /// Builds if necessary, and returns the exit code.
     int run() throws InterruptedException {
         try {
-            return alone();
+            return buildUnderLock();
         } catch (IOException e) {
             err.println("Ironwright is out of date and cannot build itself in " + target + ":");
             err.println("  " + e.getClass().getSimpleName() + ": " + e.getMessage());
@@ -79,9 +77,8 @@ public final class Build {
         }
     }
 
-    /// Of several that start at once, one builds and the others wait. The system gives a lock back
-    /// when its process ends, however it ends.
-    private int alone() throws IOException, InterruptedException {
+    /// Concurrent starts wait for one build. The OS releases the lock even after a crash.
+    private int buildUnderLock() throws IOException, InterruptedException {
         Files.createDirectories(app);
         try (var file = open(target.resolve("build.lock"));
                 var lock = file.tryLock()) {
@@ -168,7 +165,9 @@ public final class Build {
         var now = FileTime.from(Instant.now());
         for (var source : sources()) {
             if (Files.getLastModifiedTime(source).compareTo(now) > 0) {
-                err.println("Dated in the future, and now dated today: " + root.relativize(source));
+                err.println(
+                        "Resetting a modification time that is in the future: "
+                                + root.relativize(source));
                 Files.setLastModifiedTime(source, now);
             }
         }
@@ -210,14 +209,14 @@ public final class Build {
     }
 
     private void tellErrors(Path log) throws IOException {
-        err.println("Ironwright did not build:");
+        err.println("The build of Ironwright failed:");
         try (var lines = Files.lines(log)) {
             lines.filter(ERROR.asMatchPredicate())
                     .filter(ADVICE.asMatchPredicate().negate())
                     .limit(ERRORS_SHOWN)
                     .forEach(err::println);
         }
-        err.println("The whole log: " + log);
+        err.println("Full log: " + log);
     }
 
     /// A jar that only names the others, in a fixed order, so that the scripts need no class path.
@@ -251,10 +250,8 @@ public final class Build {
         }
     }
 
-    /// Two runs that show the JVM which classes a check and the window need (JEP 514); a failed one costs
-    /// nothing.
-    ///
-    /// Classes of a cache say that they lie where they lay then, so it is of use in this folder only.
+    /// Creates the ahead-of-time caches (JEP 514) for checks and for the window. Failures are
+    /// ignored. A cache records the paths of its classes, so it is valid only in this folder.
     private void train() throws IOException, InterruptedException {
         var program = List.of("-jar", app.resolve("ironwright.jar").toString());
         var check =
@@ -281,7 +278,7 @@ public final class Build {
         Files.writeString(app.resolve("ironwright.place"), app + "\n");
     }
 
-    /// Keeps what a run has left when it ended well, and in time.
+    /// Keeps the cache only if its training run succeeds in time.
     private void keep(String cache, Process run) throws IOException, InterruptedException {
         if (!run.waitFor(MOST_MINUTES, TimeUnit.MINUTES) || run.exitValue() != 0) {
             run.destroyForcibly().waitFor();

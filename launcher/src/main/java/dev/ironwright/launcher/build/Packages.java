@@ -13,15 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Makes what others install, from what `./ironwright` has built, for the system that it runs on.
+/// Creates installable packages for the current platform from a finished build. The start
+/// script runs this file as source. It requires the JDK, `tar` and, for a `.deb`, `dpkg-deb`.
 ///
-/// The start script runs this file as source; it needs the JDK only, `tar`, and for a `.deb` `dpkg-deb`.
-///
-/// | file | for |
-/// |---|---|
-/// | `ironwright-VERSION.zip` | who has a JDK 25 |
-/// | `ironwright-VERSION-SYSTEM.tar.gz`, on Windows `.zip` | who has no Java |
-/// | `ironwright_VERSION_ARCHITECTURE.deb` | Debian and Ubuntu; made only there |
+/// - `ironwright-VERSION.zip` requires an installed JDK 25.
+/// - `ironwright-VERSION-SYSTEM.tar.gz` (`.zip` on Windows) bundles a Java runtime.
+/// - `ironwright_VERSION_ARCHITECTURE.deb` is built only on Debian and Ubuntu.
 public final class Packages {
 
     /// What models, generated servers and the window need of the JDK.
@@ -50,12 +47,11 @@ public final class Packages {
         version = version(root);
     }
 
-    /// The version that the checkout is of.
     static String version(Path root) throws IOException {
         var file = root.resolve("pom.xml");
         var number = NUMBER.matcher(Files.readString(file));
         if (!number.find()) {
-            throw new IOException("there is no version in " + file);
+            throw new IOException("cannot find the project version in " + file);
         }
         return number.group(1);
     }
@@ -90,7 +86,7 @@ public final class Packages {
         delete(folder);
     }
 
-    /// All but a Java.
+    /// Copies everything except the Java runtime.
     private void layOut() throws IOException, InterruptedException {
         copy(sources.resolve("ironwright"), folder.resolve("bin/ironwright"));
         copy(root.resolve("ironwright.cmd"), folder.resolve("bin/ironwright.cmd"));
@@ -115,7 +111,7 @@ public final class Packages {
         write("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
     }
 
-    /// What a command prints where it is installed.
+    /// Saves the output of a command of the packaged program.
     private void write(String name, String... words) throws IOException, InterruptedException {
         var file = folder.resolve(name);
         Files.createDirectories(file.getParent());
@@ -141,7 +137,6 @@ public final class Packages {
         System.out.println(archive);
     }
 
-    /// A Java of its own.
     private void addJava() throws IOException, InterruptedException {
         run(
                 packages,
@@ -244,7 +239,8 @@ public final class Packages {
             throws IOException, InterruptedException {
         int exit = builder.start().waitFor();
         if (exit != 0) {
-            throw new IOException("%s ended with %d".formatted(String.join(" ", command), exit));
+            throw new IOException(
+                    "%s exited with status %d".formatted(String.join(" ", command), exit));
         }
     }
 }

@@ -16,9 +16,8 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/// Gives the classes of a library that was compiled for Java 5 the stack maps of later versions.
-///
-/// The JVM keeps no older class in its cache, and would read and verify them anew at each start.
+/// Adds stack map frames to a library compiled for Java 5. The ahead-of-time cache excludes
+/// such old classes, so the JVM would otherwise load and verify them at every start.
 final class StackMaps {
 
     private StackMaps() {}
@@ -65,7 +64,7 @@ final class StackMaps {
         if (old.majorVersion() >= ClassFile.JAVA_6_VERSION) {
             return content;
         }
-        // Stack maps are made for methods that are written anew.
+        // Stack maps are generated only for rewritten methods.
         var methods = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL);
         return classes.transformClass(
                 old,

@@ -1,4 +1,4 @@
-/// What the start scripts run before the workbench: it builds what is out of date.
+/// Programs that the start scripts run to rebuild and package Ironwright.
 @NullMarked
 package dev.ironwright.launcher.build;
 

@@ -5,14 +5,14 @@ import dev.ironwright.protocols.loader.Span;
 import java.util.List;
 import java.util.Optional;
 
-/// What a check says of one claim, or of the search itself.
+/// One entry of a CI report: the result for a claim, or for the search as a whole.
 ///
-/// @param name the claim's, or what the search ended with
-/// @param about what the claim says, as its doc comment has it; may be empty
-/// @param message the outcome in a sentence; empty when it holds
+/// @param name the name of the claim or of the failed phase
+/// @param about the claim's doc comment; may be empty
+/// @param message the outcome in one sentence; empty if the claim holds
 /// @param detail the counterexample as text
-/// @param claim where the claim is declared, if the source is known
-/// @param steps the steps of the counterexample, the last of which shows it
+/// @param claim the claim's source location, if known
+/// @param steps the steps of the counterexample
 public record Finding(
         String name,
         Outcome outcome,
@@ -22,7 +22,7 @@ public record Finding(
         Optional<Span> claim,
         List<Place> steps) {
 
-    /// What came of it.
+    /// The status of an entry in a CI report.
     public enum Outcome {
         HOLDS,
         FAILS,
@@ -32,9 +32,7 @@ public record Finding(
         UNDECIDED
     }
 
-    /// A step of a counterexample.
-    ///
-    /// @param span where its action is declared
+    /// A step of a counterexample, with the source location of its action.
     public record Place(String step, Span span) {}
 
     public Finding {
@@ -42,7 +40,7 @@ public record Finding(
         steps = List.copyOf(steps);
     }
 
-    /// Something without a counterexample or a place.
+    /// Creates a finding without a counterexample or source location.
     public static Finding of(String name, Outcome outcome, String message) {
         return new Finding(name, outcome, "", message, List.of(), Optional.empty(), List.of());
     }

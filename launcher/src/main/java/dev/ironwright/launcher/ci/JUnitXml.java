@@ -9,14 +9,11 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/// A check as a test report in the XML of JUnit: a suite for the model, a test for each claim.
-///
-/// Nobody owns a schema of it; this keeps to what Jenkins' `junit-4.xsd` has.
+/// Formats check results as JUnit XML, with a suite per model and a test per claim. The format
+/// has no official schema, so this follows Jenkins' `junit-4.xsd`.
 public final class JUnitXml {
 
-    /// What was checked together.
-    ///
-    /// @param model as named on the command line
+    /// The results for one model, reported as one test suite.
     public record Suite(String model, List<Finding> findings, Duration time) {
 
         public Suite {
@@ -26,14 +23,10 @@ public final class JUnitXml {
 
     private JUnitXml() {}
 
-    /// The report.
-    ///
-    /// @param model as named on the command line
     public static String of(String model, List<Finding> findings, Duration time) {
         return of(List.of(new Suite(model, findings, time)));
     }
 
-    /// The report of several models.
     public static String of(List<Suite> suites) {
         var text = new StringWriter();
         try {
@@ -47,7 +40,7 @@ public final class JUnitXml {
             xml.writeEndElement();
             xml.writeEndDocument();
         } catch (XMLStreamException e) {
-            throw new IllegalStateException("a text takes everything", e);
+            throw new IllegalStateException("cannot format the JUnit XML report", e);
         }
         return text.toString();
     }

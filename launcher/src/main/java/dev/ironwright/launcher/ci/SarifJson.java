@@ -9,10 +9,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 
-/// A check in the Static Analysis Results Interchange Format (OASIS SARIF 2.1.0): a rule for each claim, a
-/// result for each that does not hold, at the step of the model that breaks it.
-///
-/// The whole counterexample is the result's code flow. A claim that was not decided is a notification.
+/// Formats check results as SARIF 2.1.0. Each claim is a rule. A violation is a result located
+/// at the violating action, with the counterexample as its code flow. An undecided claim is a
+/// notification.
 public final class SarifJson {
 
     private SarifJson() {}
@@ -127,7 +126,7 @@ public final class SarifJson {
             return new URI(absolute ? "file" : null, absolute ? "" : null, name, null)
                     .toASCIIString();
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("a path cannot be named: path=" + path, e);
+            throw new IllegalArgumentException("cannot convert this path to a URI: " + path, e);
         }
     }
 

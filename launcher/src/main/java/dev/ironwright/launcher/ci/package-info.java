@@ -1,4 +1,4 @@
-/// Checks as reports for continuous integration: JUnit's XML, and SARIF.
+/// Reports for continuous integration, in JUnit XML and SARIF.
 @NullMarked
 package dev.ironwright.launcher.ci;
 

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// `check`: explores every state within the bounds and says whether the claims hold.
+/// The `check` command, which checks a model's claims in every reachable state.
 final class CheckCommand implements Command {
 
     static final String SUMMARY =
-            "Explores every state within the bounds and says whether the claims hold.";
+            "Model-checks a protocol: checks its claims in every state within the bounds.";
 
     @Override
     public CommandSpec spec() {
@@ -36,41 +36,40 @@ final class CheckCommand implements Command {
                         Options.choice(
                                 "--symmetry",
                                 List.of("auto", "on", "off"),
-                                "symmetry reduction: counts states as one that differ only by",
+                                "symmetry reduction: merges states that differ only by",
                                 "swapping interchangeable hosts or values;",
-                                "auto: once there are many, if the model declares any"),
+                                "auto: enabled for large models that declare symmetry"),
                         Options.search(),
                         Options.value(
                                 "--goal",
                                 "NAME",
-                                "looks for a shortest way to this goal, and for nothing else"),
+                                "only searches for a shortest trace to this goal"),
                         Options.from(),
                         Options.choice(
                                 "--por",
                                 List.of("auto", "on", "off"),
-                                "partial-order reduction: leaves out redundant orders of steps;",
-                                "fewer states, the same verdicts; auto: once there are many"),
+                                "partial-order reduction: prunes redundant interleavings;",
+                                "auto: enabled for large models"),
                         Options.workers(),
-                        Options.value("--max-depth", "N", "stops after N levels"),
+                        Options.value("--max-depth", "N", "limits the search depth to N"),
                         Options.value("--max-states", "N", "stops after N distinct states"),
-                        Options.value("--max-time", "TIME", "stops after 500ms, 60s, 5m or 1h"),
+                        Options.value(
+                                "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
                         Options.choice(
                                 "--expect",
                                 Expectation.labels(),
-                                "ends with 0 when this is the verdict (violated:NAME names the",
-                                "claim too), and with 19 when it is not"),
+                                "exits with status 0 if this is the verdict, otherwise 19;",
+                                "violated:NAME also specifies the claim"),
                         Options.choice(
                                 "--format",
                                 List.of("text", "json", "junit", "sarif"),
-                                "json: nothing but one JSON object on standard output;",
+                                "json: prints a single JSON object to standard output;",
                                 "junit, sarif: a report for continuous integration"),
                         Options.trace(),
                         Options.scenario("writes the counterexample as a scenario to edit"),
                         OutputFile.forceOption(),
                         Options.flag(
-                                "--keep-going",
-                                "finds every claim that can break, not only the first, each with",
-                                "a shortest trace"),
+                                "--keep-going", "reports a counterexample to every violated claim"),
                         Options.flag(
                                 "--coverage", "prints which actions and claims were exercised"),
                         Options.value(
@@ -109,10 +108,10 @@ final class CheckCommand implements Command {
         return check(new Run(request, ready.get(), limit, given), console);
     }
 
-    /// What is to be done, and with what.
+    /// The arguments, loaded model and time limit of one check.
     record Run(CheckRequest request, Ready ready, TimeLimit patience, ParsedOptions given) {}
 
-    /// Checks, tells what was found, and keeps what is to be kept.
+    /// Runs the check, prints the result, and writes the requested files.
     static ExitCode check(Run run, Console console) {
         var request = run.request;
         var ready = run.ready;
@@ -142,7 +141,7 @@ final class CheckCommand implements Command {
                 .orElseGet(() -> ending(request, report.verdict(), console));
     }
 
-    /// Searches for as long as is left, and tells of the time that was given.
+    /// Searches for the remaining time, but reports the limit that the user specified.
     private static LivenessReport search(Run run, Console console) {
         var instance = run.ready.instance();
         var from = StartState.of(run.given).map(it -> it.execution(instance));
@@ -152,10 +151,9 @@ final class CheckCommand implements Command {
         if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
             var option = from.isPresent() ? "--from" : "--cluster";
             throw Failure.refused(
-                            "%s does not support liveness claims: %s"
-                                    .formatted(option, Words.list(temporal)),
-                            "Omit %s, or select other claims with --property.".formatted(option))
-                    .asException();
+                    "%s does not support liveness claims: %s"
+                            .formatted(option, Words.list(temporal)),
+                    "Omit %s, or select other claims with --property.".formatted(option));
         }
         var found = Search.of(new ModelCheck(instance, plan, from, master), console);
         var asked = run.request.plan().withWorkers(found.report().plan().workers());
@@ -167,13 +165,13 @@ final class CheckCommand implements Command {
         return ScenarioFile.of(ready, report.verdict(), request.again());
     }
 
-    /// The model, or nothing when it was expected that there is an error in it, and there is.
+    /// Loads the model. Returns empty if it is invalid and `--expect error` was given.
     private static Optional<Ready> load(
             CheckRequest request, TimeLimit limit, ParsedOptions given, Console console) {
         try {
             return Optional.of(limit.load(request.choice()::load));
         } catch (RuntimeException e) {
-            var failure = Failures.of(e);
+            var failure = Failure.of(e);
             var expected = request.expectation().map(Expectation::label).orElse("");
             if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
                 new FailureReport(failure).tell(given.format(), given.parameter(0), console);
@@ -204,7 +202,7 @@ final class CheckCommand implements Command {
         }
         console.note(
                 LineWrapper.fold(
-                        "Not the expected verdict: expected=%s found=%s"
+                        "Expected the verdict %s, but found %s."
                                 .formatted(expected, Expectation.found(verdict)),
                         "  "));
         return ExitCode.UNEXPECTED;

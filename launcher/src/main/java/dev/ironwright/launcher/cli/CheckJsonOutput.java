@@ -17,7 +17,8 @@ import dev.ironwright.launcher.json.ObstacleJson;
 
 import java.util.Optional;
 
-/// Prints a check as JSON: one object on standard output, warnings on standard error.
+/// Prints a check's result as one JSON object on standard output, and warnings on standard
+/// error.
 record CheckJsonOutput(Console console, ParsedOptions given) implements CheckOutput {
 
     @Override

@@ -10,12 +10,12 @@ import java.util.Optional;
 /// Prints the result of a check.
 interface CheckOutput {
 
-    /// It is about to begin.
+    /// Called before the search starts.
     void begin(Ready ready, CheckRequest request);
 
-    /// It found this.
+    /// Prints the result.
     ///
     /// @param trace the counterexample in the Informal Trace Format
-    /// @param note what became of the file that it was to be written to
+    /// @param note a message about writing the trace file
     void end(Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note);
 }

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Prints a check as a report for continuous integration, with what came of each claim.
+/// Prints a check's result as a JUnit XML or SARIF report, with one entry per claim.
 record CheckReportOutput(Console console, Format format) implements CheckOutput {
 
     private static final String SEARCH = "search";
@@ -68,7 +68,7 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
                         : SarifJson.of(Version.NUMBER, findings).toString());
     }
 
-    /// What came of each claim, and of the search.
+    /// Builds the report entries: one for each claim, and one for the search itself.
     private record Findings(Ready ready, LivenessReport found) {
 
         List<Finding> all() {
@@ -85,7 +85,7 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
             return all;
         }
 
-        /// Notes which claim a report says is false; what is no claim's fault is the search's.
+        /// Attributes a failure to its claim, or to the search if no claim caused it.
         private static void blame(Report report, Map<String, Report> wrong) {
             switch (report.verdict()) {
                 case Verdict.Violated violated -> wrong.putIfAbsent(violated.property(), report);
@@ -104,7 +104,8 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
             if (report == null) {
                 return found.report().exploredAll()
                         ? Finding.of(SEARCH, Outcome.HOLDS, "")
-                        : Finding.of(SEARCH, Outcome.UNDECIDED, "It ended with a violation.");
+                        : Finding.of(
+                                SEARCH, Outcome.UNDECIDED, "The search stopped at a violation.");
             }
             var outcome =
                     report.verdict() instanceof Verdict.Deadlock ? Outcome.FAILS : Outcome.ERROR;
@@ -143,13 +144,16 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
             var message =
                     switch (outcome) {
                         case HOLDS, ERROR -> "";
-                        case FAILS -> "It does not hold; check --property " + name + " shows why.";
-                        case UNDECIDED -> "Not decided: the search ended before.";
+                        case FAILS ->
+                                "The claim is violated. Run check --property "
+                                        + name
+                                        + " to see the counterexample.";
+                        case UNDECIDED -> "Not decided: the search stopped early.";
                     };
             return new Finding(name, outcome, about, message, List.of(), place, List.of());
         }
 
-        /// Having stopped early is never a yes.
+        /// An incomplete search never yields `HOLDS` for an invariant.
         private Outcome outcome(String claim) {
             var answer =
                     found.claims().stream()

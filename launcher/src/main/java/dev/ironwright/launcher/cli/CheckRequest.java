@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What a check is asked to do.
+/// The parsed arguments of the `check` and `liveness` commands.
 ///
-/// @param again a command line that checks the same
+/// @param again a command line that repeats the check
 record CheckRequest(
         ModelChoice choice,
         Plan plan,
@@ -35,7 +35,7 @@ record CheckRequest(
                 again("check", choice, options));
     }
 
-    /// What `liveness` is asked to do: a standstill is a behaviour, too.
+    /// Parses the arguments of `liveness`, which treats a deadlock as infinite stuttering.
     static CheckRequest ofLiveness(ParsedOptions options) {
         var choice = ModelChoice.of(options);
         return new CheckRequest(
@@ -46,19 +46,17 @@ record CheckRequest(
                 again("liveness", choice, options));
     }
 
-    /// As it goes on from the checkpoint in a folder.
     CheckRequest resuming(Path folder, List<String> words, ParsedOptions options) {
         var saved = new Checkpoints(folder, every(options), Checkpoints.Origin.SAVED, words);
         return keeping(saved);
     }
 
-    /// As it begins again in the folder of a checkpoint that is of no use any more.
+    /// Discards an incompatible checkpoint, and restarts in its folder.
     CheckRequest beginningAnew(Path folder, List<String> words, ParsedOptions options) {
         CheckpointFolder.discard(folder);
         return keeping(new Checkpoints(folder, every(options), Checkpoints.Origin.ANEW, words));
     }
 
-    /// The same with as much time as is left.
     CheckRequest within(Duration left) {
         return new CheckRequest(choice, plan.withMaxTime(left), expectation, trace, again);
     }
@@ -68,10 +66,10 @@ record CheckRequest(
         return new CheckRequest(choice, saved, expectation, trace, again);
     }
 
-    /// As it is saved in a folder, when one was given.
+    /// Applies `--checkpoint`, if given.
     CheckRequest saving(ParsedOptions options) {
         if (options.has("--every") && !options.has("--checkpoint")) {
-            throw Failure.refused("--every needs --checkpoint DIR").asException();
+            throw Failure.refused("--every needs --checkpoint DIR");
         }
         ClusterProcess.refuseWithoutFolder(options);
         return options.text("--checkpoint")
@@ -85,7 +83,7 @@ record CheckRequest(
                 .orElse(this);
     }
 
-    /// Makes room for a search that begins, where `--force` says so.
+    /// Deletes an existing checkpoint before a new search if `--force` was given.
     void discardForced(ParsedOptions options) {
         plan.storage()
                 .checkpoints()
@@ -94,7 +92,6 @@ record CheckRequest(
                 .ifPresent(saved -> CheckpointFolder.discard(saved.folder()));
     }
 
-    /// Says that there is nothing to resume, where somebody removed it while the search ran.
     void noteLostCheckpoint(Console console) {
         plan.storage()
                 .checkpoints()
@@ -102,8 +99,8 @@ record CheckRequest(
                 .filter(folder -> !Files.exists(folder.resolve("manifest")))
                 .ifPresent(folder ->
                         console.note(
-                                "The checkpoint is gone: its folder was removed while the search"
-                                        + " ran: folder="
+                                "The search cannot be resumed, because its checkpoint"
+                                        + " folder was deleted: "
                                         + folder));
     }
 
@@ -111,14 +108,13 @@ record CheckRequest(
         return options.time("--every").orElse(Duration.ofMinutes(5));
     }
 
-    /// Refuses to reduce where the model does not say what is interchangeable.
     void refuseUndeclaredSymmetry(Instance instance) {
         if (plan.symmetry() == Plan.Symmetry.ON && instance.setup().symmetries().isEmpty()) {
             throw Failure.refused(
-                            "the model declares nothing interchangeable: model=%s --symmetry=on"
-                                    .formatted(choice.spec()),
-                            "Leave it out, or add .symmetric(…) to its setup where it is true.")
-                    .asException();
+                    "--symmetry on cannot be used, because %s declares no symmetry"
+                            .formatted(choice.spec()),
+                    "Omit the option, or declare interchangeable hosts or"
+                            + " values with .symmetric(…).");
         }
     }
 

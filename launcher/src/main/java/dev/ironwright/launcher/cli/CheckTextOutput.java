@@ -11,7 +11,7 @@ import dev.ironwright.launcher.text.CoverageText;
 
 import java.util.Optional;
 
-/// Prints a check as text: the trace first, the verdict last.
+/// Prints a check's result as text: the counterexample, if any, followed by the verdict.
 record CheckTextOutput(Console console, ParsedOptions given) implements CheckOutput {
 
     @Override

@@ -64,11 +64,9 @@ final class ClassPathOption {
                 }
             } catch (IOException | InvalidPathException _) {
                 throw Failure.refused(
-                                "a class path entry is not a readable jar or folder: entry="
-                                        + entry,
-                                "Check the entries of --class-path, which are separated by '%s'."
-                                        .formatted(File.pathSeparator))
-                        .asException();
+                        "a class path entry is not a readable jar or folder: " + entry,
+                        "Check the entries of --class-path, which are separated by '%s'."
+                                .formatted(File.pathSeparator));
             }
         }
         return entries;

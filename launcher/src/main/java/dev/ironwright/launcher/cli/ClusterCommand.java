@@ -67,9 +67,9 @@ final class ClusterCommand implements Command {
         try {
             return ClusterCommands.run(code, words, console.out()) ? ExitCode.OK : ExitCode.SYSTEM;
         } catch (BadConfigurationException | IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new Failure.Broken(String.valueOf(e.getMessage()), e).asException();
+            throw Failure.system(Failure.message(e), e);
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
         }

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.protocols.internal.JavaCommand;
 
 import java.io.File;
 import java.io.IOException;
@@ -14,16 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Does what a command line says in a process that has Apache Spark, which this one has not.
-///
-/// Spark is no part of what a checkout builds: it is fetched when a cluster is first asked for.
+/// Runs a `--cluster` command in a child JVM that has Apache Spark on its class path. The
+/// default build excludes Spark, so it is downloaded on first use.
 final class ClusterProcess {
 
     private static final String MODULE = "explorer/cluster";
 
     private static final String JAR = "ironwright/ironwright-cluster.jar";
 
-    /// What Spark needs of the JDK; Spark itself gives it to the processes that it starts.
+    /// The JDK packages that Spark accesses reflectively. Spark opens them for its own
+    /// executors.
     private static final List<String> OPENED =
             List.of(
                     "java.lang",
@@ -45,7 +46,7 @@ final class ClusterProcess {
         this.console = console;
     }
 
-    /// True when a cluster is asked for that this process cannot connect to.
+    /// Returns whether `--cluster` was given and this JVM lacks Spark.
     static boolean isNeeded(ParsedOptions given) {
         return given.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
     }
@@ -54,18 +55,16 @@ final class ClusterProcess {
     static void refuseWithoutFolder(ParsedOptions given) {
         var master = given.text(SearchOptions.CLUSTER);
         if (master.isPresent() && given.has("--every")) {
-            throw Failure.refused("a search on a cluster is saved after each level: --every")
-                    .asException();
+            throw Failure.refused(
+                    "--every cannot be combined with --cluster, which saves after every"
+                            + " search level; omit --every");
         }
         if (master.isPresent()
                 && !master.get().startsWith("local")
                 && !given.has(SearchOptions.CHECKPOINT)) {
             throw Failure.refused(
-                            "a search on several machines needs a folder that all of them see:"
-                                    + " --cluster="
-                                    + master.get(),
-                            "Name one with --checkpoint DIR.")
-                    .asException();
+                    "a folder shared by all machines is required for --cluster " + master.get(),
+                    "Specify one with --checkpoint DIR.");
         }
     }
 
@@ -74,9 +73,9 @@ final class ClusterProcess {
         var root = checkout();
         if (!Files.exists(root.resolve(MODULE).resolve("pom.xml"))) {
             throw Failure.refused(
-                            "Apache Spark is no part of this installation: --cluster",
-                            "Use a checkout, or spark-submit: see docs/spark.md.")
-                    .asException();
+                    "--cluster requires Apache Spark, which this installation"
+                            + " does not include",
+                    "Use a checkout, or spark-submit: see docs/spark.md.");
         }
         try {
             build(root);
@@ -108,9 +107,7 @@ final class ClusterProcess {
                         >= 0) {
             return;
         }
-        console.note(
-                "Building the search on Apache Spark, which is fetched when it is first needed"
-                        + " (222 MB).");
+        console.note("Building Apache Spark support. The first build downloads 222 MB.");
         Files.createDirectories(target);
         var log = target.resolve("build.log");
         var maven =
@@ -128,13 +125,13 @@ final class ClusterProcess {
                         .redirectOutput(log.toFile());
         maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
         if (maven.start().waitFor() != 0) {
-            throw Failure.refused("it did not build: log=" + log).asException();
+            throw Failure.refused("the build of Apache Spark support failed; see " + log);
         }
         // Spark takes a folder with this file for an installation.
         Files.writeString(target.resolve("RELEASE"), "Spark for Ironwright\n");
     }
 
-    /// The most that the heap may take, which here holds all.
+    /// Returns the heap limit. Under Spark, all search data is on the heap.
     private static String heap(ParsedOptions given) {
         return given.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
     }
@@ -142,25 +139,14 @@ final class ClusterProcess {
     private ExitCode start(Path root, String command, ParsedOptions given)
             throws IOException, InterruptedException {
         var spark = root.resolve(MODULE).resolve("target/spark");
-        var words = new ArrayList<String>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        OPENED.forEach(each -> words.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
-        words.addAll(
-                List.of(
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-XX:+UseParallelGC",
-                        heap(given),
-                        "-Dironwright.command=" + System.getProperty("ironwright.command", ""),
-                        "-D" + Interruption.FROM_PARENT + "=true",
-                        "-cp",
-                        String.join(
-                                File.pathSeparator,
-                                spark.resolve(JAR).toString(),
-                                spark.resolve("jars/*").toString()),
-                        "dev.ironwright.launcher.Main",
-                        command));
-        words.addAll(given.words());
+        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(given)));
+        OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
+        options.add("--sun-misc-unsafe-memory-access=allow");
+        options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
+        options.add("-D" + Interruption.FROM_PARENT + "=true");
+        var classPath = List.of(spark.resolve(JAR).toString(), spark.resolve("jars/*").toString());
+        var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
+        var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(words).inheritIO();
         process.environment().putIfAbsent("SPARK_HOME", spark.toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");

@@ -6,14 +6,12 @@ import picocli.CommandLine.Model.CommandSpec;
 
 import java.io.IOException;
 
-/// One command: what it accepts and what it does.
+/// A subcommand of the command line, such as `check`.
 public interface Command {
 
-    /// A fresh description of its options; the name and `--help` are added to it.
+    /// Returns a new specification of the options. The caller adds the name and `--help`.
     CommandSpec spec();
 
-    /// Does it, and says how it ended.
-    ///
-    /// What it throws becomes a failure that is reported in the format asked for.
+    /// Runs the command. The caller reports exceptions in the requested output format.
     ExitCode run(ParsedOptions given, Console console) throws IOException;
 }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The commands by name, and the way from the words of a command line to an exit code.
+/// Parses a command line, dispatches it to the named command, and reports any failure.
 public final class Commands {
 
     private static final Map<String, Supplier<Command>> ALL =
@@ -57,14 +57,12 @@ public final class Commands {
         this.console = console;
     }
 
-    /// Does what a command line says, and returns the number that the process ends with.
-    ///
-    /// Whatever goes wrong is reported here, in the format asked for.
+    /// Runs a command line and returns its exit code.
     public int run(List<String> words) {
         var end = end(words);
         console.err().flush();
         if (console.out().checkError()) {
-            console.note("Standard output could not be written to its end.");
+            console.note("The output is incomplete, because writing to standard output failed.");
             return ExitCode.SYSTEM.number();
         }
         return end.number();
@@ -75,7 +73,7 @@ public final class Commands {
     /// @return whether the process may end; not while a program's object is being written
     public boolean leave(List<String> words, ProcessOutput out) {
         if (new RawArguments(words).format() == Format.TEXT || out.claim()) {
-            report(new Failure.Interrupted(), words);
+            report(Failure.interrupted(), words);
             console.out().flush();
             return true;
         }
@@ -86,16 +84,17 @@ public final class Commands {
         try {
             return dispatch(words);
         } catch (IOException | RuntimeException | Error e) {
-            return report(Failures.of(e), words);
+            return report(e, words);
         }
     }
 
-    private ExitCode report(Failure failure, List<String> words) {
+    private ExitCode report(Throwable thrown, List<String> words) {
+        var failure = Failure.of(thrown);
         var rawArguments = new RawArguments(words);
         new FailureReport(failure).tell(rawArguments.format(), rawArguments.model(), console);
         var debugs = words.contains("--debug") || console.around().debugs();
-        if (failure instanceof Failure.Broken(var _, var cause) && debugs) {
-            cause.printStackTrace(console.err());
+        if (failure.exit() == ExitCode.SYSTEM && debugs) {
+            thrown.printStackTrace(console.err());
         }
         return failure.exit();
     }
@@ -122,7 +121,7 @@ public final class Commands {
 
     private ExitCode run(String name, List<String> rest) throws IOException {
         var known = Optional.ofNullable(ALL.get(name));
-        var command = known.orElseThrow(() -> UsageErrors.unknown(name).asException()).get();
+        var command = known.orElseThrow(() -> UsageErrors.unknown(name)).get();
         var line = new CommandLine(described(name, command));
         try {
             var parsed = line.parseArgs(rest.toArray(String[]::new));
@@ -133,7 +132,7 @@ public final class Commands {
             }
             return command.run(new ParsedOptions(parsed), console);
         } catch (ParameterException e) {
-            throw UsageErrors.of(name, e).asException();
+            throw UsageErrors.of(name, e);
         }
     }
 
@@ -158,7 +157,7 @@ public final class Commands {
                         .usageHelp(true)
                         .type(boolean.class)
                         .arity("0")
-                        .description("shows this")
+                        .description("shows this help")
                         .build());
         spec.addOption(
                 OptionSpec.builder("--debug").hidden(true).type(boolean.class).arity("0").build());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// `completion`: a script for a shell, which then completes commands, options and built-in models.
+/// The `completion` command, which prints a tab-completion script for bash, zsh or fish.
 final class CompletionCommand implements Command {
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
@@ -54,7 +54,7 @@ final class CompletionCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Prints a script that completes commands, options and models in a shell.",
+                        "Prints a shell completion script for commands, options and models.",
                         List.of(),
                         List.of(
                                 "completion bash >"

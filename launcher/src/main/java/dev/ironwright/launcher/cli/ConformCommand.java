@@ -32,39 +32,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `conform`: holds what running hosts did to their model.
+/// The `conform` command, which validates the step logs of running servers against their model.
 final class ConformCommand implements Command {
 
-    /// So much of a trace is printed; all of it can be written to a file.
+    /// The number of final steps to print. `--trace` saves the others too.
     private static final int PRINTED = 5;
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Checks the logs of running hosts against their model, step by step, and"
-                                + " its claims on the way.",
+                        "Validates the logs of running hosts against their model, and"
+                                + " checks its claims.",
                         Options.list(
                                 Options.set(),
                                 Options.network(),
                                 Options.value(
                                         "--app",
                                         "FILE",
-                                        "the Java file with the state machine of your own that the"
-                                                + " hosts ran"),
+                                        "the Java file of the custom state machine"
+                                                + " that the hosts ran"),
                                 Options.value(
                                         "--trace",
                                         "FILE.itf.json",
-                                        "writes the way to what is wrong"),
+                                        "writes the trace that leads to the mismatch"
+                                                + " or violation"),
                                 OutputFile.forceOption(),
                                 Options.format()),
                         List.of(
                                 "conform steps",
                                 "conform steps MyProtocol.java --trace wrong.itf.json"))
                 .addPositional(
-                        Options.parameter(0, "1", "DIR", "the folder with a log of each host"))
+                        Options.parameter(
+                                0, "1", "DIR", "the folder that contains each host's log"))
                 .addPositional(
                         Options.parameter(
-                                1, "0..1", Options.MODEL, "another model than the logs name"));
+                                1,
+                                "0..1",
+                                Options.MODEL,
+                                "the model (default: the one named in the logs)"));
     }
 
     @Override
@@ -74,14 +79,13 @@ final class ConformCommand implements Command {
         file.refuseBesideJson(options.format());
         if (!Files.isDirectory(folder)) {
             throw Failure.refused(
-                            "no such folder: folder=" + folder,
-                            "Hosts write logs where their configuration says: log = FOLDER.")
-                    .asException();
+                    "no such folder: " + folder,
+                    "Specify the folder given by `log = FOLDER` in the hosts'" + " configuration.");
         }
         try (var logs = new Logs(folder, StepLog.ENDING)) {
             return follow(logs, folder, options, file, console);
         } catch (UnreadableLogException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -185,7 +189,7 @@ final class ConformCommand implements Command {
         var extent = answer.extent();
         lines.addAll(
                 LineWrapper.fold(
-                        "%s of %s followed; %s asked of %s."
+                        "%s of %s replayed; %s checked in %s."
                                 .formatted(
                                         Words.count(extent.steps(), "step"),
                                         Words.count(extent.hosts(), "host"),
@@ -195,17 +199,15 @@ final class ConformCommand implements Command {
         if (!extent.slow().isEmpty()) {
             lines.addAll(
                     LineWrapper.fold(
-                            "Not asked of the last states, since they take too long with so many"
-                                    + " packets: "
+                            "Claims skipped in the last states, because they are too"
+                                    + " slow with this many packets: "
                                     + String.join(", ", extent.slow()),
                             "  "));
         }
         var end =
                 switch (answer) {
                     case ConformanceResult.Agrees _ ->
-                            style.good("Agrees: ")
-                                    + ready.spec()
-                                    + " can do all that the hosts did.";
+                            style.good("Agrees: ") + ready.spec() + " allows every logged step.";
                     case ConformanceResult.Differs(var _, var place, var what, var _) ->
                             style.bad("Differs: ") + place + ": " + what;
                     case ConformanceResult.Violated(var _, var place, var violation, var _) ->

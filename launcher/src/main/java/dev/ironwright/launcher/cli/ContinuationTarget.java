@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What to search for from the end of a scenario: a goal, a violation or a condition.
+/// The target of a search from the end of a scenario: a goal, a violation or a condition.
 sealed interface ContinuationTarget {
 
     record ToGoal(String goal) implements ContinuationTarget {}
@@ -39,8 +39,8 @@ sealed interface ContinuationTarget {
                         .flatMap(Optional::stream)
                         .toList();
         if (all.size() > 1) {
-            throw Failure.refused("a scenario goes on to one place: --goal, --violation or --until")
-                    .asException();
+            throw Failure.refused(
+                    "--goal, --violation and --until cannot be combined; specify only one");
         }
         return all.stream().findFirst();
     }
@@ -54,16 +54,15 @@ sealed interface ContinuationTarget {
                 "--until", text, "a condition such as 'acceptor0.promised == 2'");
     }
 
-    /// What is looked for, in words.
     default String words() {
         return switch (this) {
             case ToGoal(var goal) -> "the goal " + goal;
-            case ToViolation(var claim) -> "where " + claim + " is false";
-            case Until(var assertion) -> "where " + assertion;
+            case ToViolation(var claim) -> "a state where " + claim + " is false";
+            case Until(var assertion) -> "a state where " + assertion;
         };
     }
 
-    /// Goes there by a shortest way; Ctrl-C ends the search.
+    /// Searches for a shortest path to the target. Ctrl-C cancels the search.
     default PathFinder.Way from(GlobalState state, Ready ready, Plan plan, Console console) {
         var control = new Control();
         var line = new ProgressLine(console, System::nanoTime);
@@ -78,13 +77,12 @@ sealed interface ContinuationTarget {
                 case Until(var assertion) -> finder.to(state, assertion, control, progress);
             };
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         } finally {
             line.done();
         }
     }
 
-    /// What the process ends with.
     static ExitCode exit(PathFinder.Way way) {
         return switch (way) {
             case PathFinder.Way.Found _ -> ExitCode.OK;

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `course pack`: makes what students get of a lab.
+/// The `course pack` command, which packages a course exercise for students.
 final class CourseCommand implements Command {
 
     private static final String PACK = "pack";
@@ -24,25 +24,28 @@ final class CourseCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Makes the archive that students get of a lab: lab.md and the handout, with"
-                                + " gaps in place of solutions.",
+                        "Packages a lab for students: lab.md and the handout, with"
+                                + " the solutions removed.",
                         Options.list(
                                 Options.value(
                                         TO,
                                         "FILE.zip",
-                                        "where to (default: LAB.zip in this folder)"),
+                                        "the output file (default: LAB.zip in the"
+                                                + " current folder)"),
                                 Options.value(
                                         PROGRAM,
                                         "ARCHIVE",
-                                        "for rooms without internet: a .tar.gz or .zip that",
-                                        "./ironwright package made, which goes into it"),
+                                        "bundles Ironwright for offline use: a .tar.gz"
+                                                + " or .zip",
+                                        "built by ./ironwright package"),
                                 OutputFile.forceOption()),
                         List.of(
                                 "course pack course/lock",
                                 "course pack course/lock --to lock.zip --force",
                                 "course pack course/lock --program"
                                         + " ironwright-0.1.0-linux-amd64.tar.gz"))
-                .addPositional(Options.parameter(0, "1", "pack", "the only thing to do as yet"))
+                .addPositional(
+                        Options.parameter(0, "1", "pack", "the subcommand; only pack is available"))
                 .addPositional(
                         Options.parameter(
                                 1, "1", "LAB", "a folder with lab.json, lab.md and handout/"));
@@ -53,9 +56,7 @@ final class CourseCommand implements Command {
         var action = given.parameter(0).orElseThrow();
         if (!action.equals(PACK)) {
             throw Failure.refused(
-                            "there is no such thing to do with a course: " + action,
-                            "Write ./ironwright course pack LAB.")
-                    .asException();
+                    "unknown course subcommand: " + action, "Use ./ironwright course pack LAB.");
         }
         try {
             var lab = Lab.read(Path.of(given.parameter(1).orElseThrow()));
@@ -64,13 +65,12 @@ final class CourseCommand implements Command {
             var program = given.text(PROGRAM).map(CourseCommand::archive);
             var handout = Handout.of(lab);
             new LabArchive(name, handout, program).write(file);
-            console.say("Written: %s, with".formatted(file));
+            console.say("Wrote %s, which contains:".formatted(file));
             handout.files().keySet().forEach(each -> console.say("  " + name + "/" + each));
-            program.ifPresent(
-                    _ -> console.say("  %s/ironwright, which needs no internet".formatted(name)));
+            program.ifPresent(_ -> console.say("  %s/ironwright, for offline use".formatted(name)));
             return ExitCode.OK;
         } catch (LabException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -83,9 +83,8 @@ final class CourseCommand implements Command {
         }
         if (Files.exists(file) && !OutputFile.isForced(given)) {
             throw Failure.refused(
-                            "there is such a file: %s=%s".formatted(TO, file),
-                            "Name another file, or replace it with --force.")
-                    .asException();
+                    "the output file for %s already exists: %s".formatted(TO, file),
+                    "Choose another file, or replace it with --force.");
         }
         return file;
     }
@@ -94,7 +93,7 @@ final class CourseCommand implements Command {
         var file = Path.of(name);
         if (!Files.isRegularFile(file) || !name.endsWith(".zip") && !name.endsWith(".tar.gz")) {
             throw OptionException.noSuchValue(
-                    PROGRAM, name, "a .tar.gz or .zip that ./ironwright package made");
+                    PROGRAM, name, "a .tar.gz or .zip built by ./ironwright package");
         }
         return file;
     }

@@ -18,14 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// `estimate`: how many states there are, and what makes them many.
+/// The `estimate` command, which predicts the size of a state space and suggests reductions.
 final class EstimateCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Explores for a while and says how many states there are in all, what makes"
-                                + " them many, and what to do next.",
+                        "Estimates the size of the state space, and suggests how to"
+                                + " reduce it.",
                         Options.list(
                                 Options.set(),
                                 Options.network(),
@@ -33,14 +33,17 @@ final class EstimateCommand implements Command {
                                 Options.value(
                                         "--max-time",
                                         "TIME",
-                                        "explores for so long (default: 10s), and for a fifth of",
-                                        "it with each smaller bound, twice as long in all, and as",
-                                        "long again with what might be advised"),
+                                        "time for the main search (default: 10s);"
+                                                + " trials of smaller",
+                                        "bounds take a fifth of it each, up to twice"
+                                                + " as long in total,",
+                                        "and measuring the suggestions takes as long again"),
                                 Options.flag(
                                         "--apply",
-                                        "follows the best advice that needs no other model,"
-                                                + " explores",
-                                        "again for as long, and says how to keep it"),
+                                        "repeats the search with the best suggestion"
+                                                + " that can be",
+                                        "applied automatically, and shows how to make"
+                                                + " it permanent"),
                                 Options.format()),
                         List.of(
                                 "estimate two-phase-commit --set resourceManagers=12",
@@ -80,7 +83,7 @@ final class EstimateCommand implements Command {
                     Search.run(
                             console, control, line -> request.run(control, new ProgressText(line)));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, ready.loaded().sources()).asException();
+            throw Failure.mistaken(e, ready.loaded().sources());
         }
         var size = result.size();
         var applied = result.applied();
@@ -118,8 +121,7 @@ final class EstimateCommand implements Command {
                 .toString();
     }
 
-    /// What loading left of the time, but a fifth at least: without a look at states there is
-    /// no estimate.
+    /// Returns the time left after loading, but at least a fifth of the limit.
     private static Duration exploring(Duration most, Duration loading) {
         var left = most.minus(loading);
         var least = most.dividedBy(5).plusMillis(1);

@@ -5,27 +5,27 @@ import static dev.ironwright.explorer.Verdict.Limit.CANCELLED;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.model.Mistake;
 
-/// The exit codes: TLC's numbers, and free ones between them for what TLC has not.
+/// The process exit codes. They match TLC's where TLC has an equivalent.
 public enum ExitCode {
-    OK(0, "the claims hold; the expected verdict; a trace that the model accepts"),
-    ASSUMPTION(10, "a log breaks what reduction assumes"),
-    DEADLOCK(11, "a state without enabled actions that is not final"),
-    VIOLATED(12, "a claim is violated"),
-    NOT_LIVE(13, "what must happen need not, or a chain does not show that it does"),
-    UNREFINED(15, "a step that the specification cannot do"),
-    NOT_INDUCTIVE(16, "invariants that are not inductive, or do not imply a property"),
-    DIFFERS(17, "generated code, a stored trace or a scenario differs from the model"),
-    UNREACHED(18, "a goal is met in no state"),
-    UNEXPECTED(19, "not the verdict that --expect names"),
-    STEP_FAILED(75, "a step or claim of the model failed while it ran"),
+    OK(0, "success: the claims hold, the verdict matches --expect, or the trace is accepted"),
+    ASSUMPTION(10, "an event log cannot be reduced to atomic host steps"),
+    DEADLOCK(11, "deadlock: a non-final state has no enabled action"),
+    VIOLATED(12, "safety violation: a claim is false in a reachable state or step"),
+    NOT_LIVE(13, "liveness violation or broken proof chain"),
+    UNREFINED(15, "refinement violation: the specification does not allow a step"),
+    NOT_INDUCTIVE(16, "the invariants are not inductive, or do not imply the property"),
+    DIFFERS(17, "generated code, a trace, a log or a scenario does not match the model"),
+    UNREACHED(18, "a goal is unreachable"),
+    UNEXPECTED(19, "the verdict does not match --expect"),
+    STEP_FAILED(75, "an action or claim of the model failed at run time"),
     LIMIT(
             78,
-            "stopped at a limit without a verdict; a simulation that found nothing; an open"
-                    + " question"),
+            "inconclusive: limit reached, no bug found by simulation, or unanswered"
+                    + " scenario question"),
     INTERRUPTED(130, "interrupted"),
-    MODEL(150, "the model does not compile, or is badly written"),
-    OPTIONS(151, "bad options or bounds, no such model or file, or not a trace"),
-    SYSTEM(153, "out of memory, a file that cannot be written, no display, a fault of this tool");
+    MODEL(150, "the model does not compile or is invalid"),
+    OPTIONS(151, "invalid option, bound or input file, or model not found"),
+    SYSTEM(153, "out of memory, I/O error, no display, or internal error");
 
     private final int number;
     private final String meaning;
@@ -39,12 +39,10 @@ public enum ExitCode {
         return number;
     }
 
-    /// When a process ends with it.
     public String meaning() {
         return meaning;
     }
 
-    /// How a check with this verdict ends.
     public static ExitCode of(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Holds _ -> OK;
@@ -58,7 +56,7 @@ public enum ExitCode {
         };
     }
 
-    /// How a check ends in which a mistake showed while the model ran.
+    /// Returns the exit code for a model error detected during the search.
     static ExitCode whenRun(Mistake.Kind kind) {
         return switch (kind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> STEP_FAILED;
@@ -68,7 +66,7 @@ public enum ExitCode {
         };
     }
 
-    /// How a check ends that did not begin, because a mistake was seen in the model as written.
+    /// Returns the exit code for a model error detected while loading.
     static ExitCode whenRead(Mistake.Kind kind) {
         return switch (kind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> MODEL;

@@ -1,72 +1,170 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.explorer.CheckpointException;
+import dev.ironwright.explorer.store.DamageException;
+import dev.ironwright.explorer.store.DiskException;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.itf.ItfException;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.mutator.MutationException;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.List;
 import java.util.Optional;
 
-/// Why a command could not do what it was asked to.
-sealed interface Failure {
+/// An error that ends a command, with its exit code and a message for the user.
+final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1;
 
-    /// It was asked for something that does not exist or makes no sense.
+    private final ExitCode exit;
+    private final transient Detail detail;
+
+    /// The information that an error report shows in addition to the message.
+    sealed interface Detail {}
+
+    /// An error without a source location.
     ///
-    /// @param advice what to try instead
-    record Refused(String message, Optional<String> advice) implements Failure {}
+    /// @param kind the value of `error.kind` in JSON output
+    /// @param advice a suggested remedy
+    record General(String kind, Optional<String> advice) implements Detail {}
 
-    /// The model does not compile.
-    record Uncompiled(List<Diagnostic> diagnostics) implements Failure {}
+    /// The compiler errors in a model.
+    record Uncompiled(List<Diagnostic> diagnostics) implements Detail {}
 
-    /// The model is badly written.
-    ///
-    /// @param sources its text, when it is known which model it is
-    record Mistaken(List<Mistake> mistakes, Optional<Sources> sources) implements Failure {}
+    /// The errors in a model that compiles but is invalid, with its sources if they are known.
+    record Mistaken(List<Mistake> mistakes, Optional<Sources> sources) implements Detail {}
 
-    /// It was to end before it had a result.
-    record Interrupted() implements Failure {
-
-        static final String MESSAGE = "interrupted before there was a result";
+    private Failure(ExitCode exit, String message, Detail detail) {
+        super(message);
+        this.exit = exit;
+        this.detail = detail;
     }
 
-    /// The time that it was given was over before there was a result.
-    record Late() implements Failure {
-
-        static final String MESSAGE =
-                "the time was over before the model was loaded: give more with --max-time";
+    private Failure(ExitCode exit, String kind, String message) {
+        this(exit, message, new General(kind, Optional.empty()));
     }
 
-    /// The machine or this tool failed.
-    record Broken(String message, Throwable cause) implements Failure {}
+    ExitCode exit() {
+        return exit;
+    }
 
-    /// What the process ends with.
-    default ExitCode exit() {
-        return switch (this) {
-            case Refused _ -> ExitCode.OPTIONS;
-            case Interrupted _ -> ExitCode.INTERRUPTED;
-            case Late _ -> ExitCode.LIMIT;
-            case Uncompiled _ -> ExitCode.MODEL;
-            case Mistaken(var mistakes, var _) -> ExitCode.whenRead(mistakes.getFirst().kind());
-            case Broken _ -> ExitCode.SYSTEM;
-        };
+    Detail detail() {
+        return detail;
     }
 
     static Failure refused(String message) {
-        return new Refused(message, Optional.empty());
+        return refused(message, Optional.empty());
     }
 
     static Failure refused(String message, String advice) {
-        return new Refused(message, Optional.of(advice));
+        return refused(message, Optional.of(advice));
+    }
+
+    private static Failure refused(String message, Optional<String> advice) {
+        return new Failure(ExitCode.OPTIONS, message, new General("refused", advice));
+    }
+
+    static Failure interrupted() {
+        return new Failure(
+                ExitCode.INTERRUPTED, "interrupted", "interrupted before there was a result");
+    }
+
+    static Failure timedOut() {
+        return new Failure(
+                ExitCode.LIMIT,
+                "time",
+                "the time limit expired before the model was loaded; increase --max-time");
     }
 
     static Failure mistaken(MistakeException thrown, Sources sources) {
-        return new Mistaken(Loader.mistakes(thrown), Optional.of(sources));
+        return mistaken(thrown, Optional.of(sources));
     }
 
-    /// To be thrown.
-    default FailureException asException() {
-        return new FailureException(this);
+    private static Failure mistaken(MistakeException thrown, Optional<Sources> sources) {
+        var mistakes = Loader.mistakes(thrown);
+        return new Failure(
+                ExitCode.whenRead(mistakes.getFirst().kind()),
+                "the model cannot be checked: " + Words.count(mistakes.size(), "error"),
+                new Mistaken(mistakes, sources));
+    }
+
+    /// Classifies an exception as a usage error, a model error or a system error.
+    static Failure of(Throwable thrown) {
+        var message = message(thrown);
+        return switch (thrown) {
+            case Failure failure -> failure;
+            case OptionException option -> refused(message, option.advice());
+            case LoadException load when !load.diagnostics().isEmpty() ->
+                    new Failure(
+                            ExitCode.MODEL,
+                            "the model does not compile: "
+                                    + Words.count(load.diagnostics().size(), "error"),
+                            new Uncompiled(load.diagnostics()));
+            case MistakeException mistake -> mistaken(mistake, Optional.empty());
+            case GenerationException _ when thrown.getCause() instanceof IOException ->
+                    system(message, thrown);
+            case LoadException _,
+                    MutationException _,
+                    ScenarioException _,
+                    InductionException _,
+                    ItfException _,
+                    GenerationException _,
+                    CheckpointException _,
+                    UndecodableException _ ->
+                    refused(message);
+            case DamageException _, DiskException _ -> system(message, thrown);
+            case IOException _, UncheckedIOException _ -> system("I/O error: " + message, thrown);
+            case OutOfMemoryError _ ->
+                    system(
+                            "out of memory (heap: %d MiB). Increase --memory, or use smaller bounds."
+                                    .formatted(Runtime.getRuntime().maxMemory() >> 20),
+                            thrown);
+            default ->
+                    system(
+                            "internal error in Ironwright (%s: %s)."
+                                            .formatted(thrown.getClass().getSimpleName(), message)
+                                    + " Please rerun the command with --debug and report the"
+                                    + " output.",
+                            thrown);
+        };
+    }
+
+    static Failure system(String message, Throwable cause) {
+        var failure = new Failure(ExitCode.SYSTEM, "system", message);
+        failure.initCause(cause);
+        return failure;
+    }
+
+    /// Returns an exception's message, adding the reason where the JDK gives only a file name.
+    static String message(Throwable thrown) {
+        var message = Optional.ofNullable(thrown.getMessage()).orElse("no details available");
+        return switch (thrown) {
+            case UncheckedIOException io
+                    when io.getCause() instanceof IOException cause
+                            && message.equals(cause.toString()) ->
+                    message(cause);
+            case FileSystemException file when file.getReason() != null -> message;
+            case NoSuchFileException _ -> message + ": no such file or folder";
+            case AccessDeniedException _ -> message + ": permission denied";
+            case FileAlreadyExistsException _ -> message + ": the file already exists";
+            case NotDirectoryException _ -> message + ": not a folder";
+            default -> message;
+        };
     }
 }

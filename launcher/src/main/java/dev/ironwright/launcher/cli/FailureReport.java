@@ -2,7 +2,6 @@ package dev.ironwright.launcher.cli;
 
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.launcher.ci.Finding;
@@ -16,7 +15,7 @@ import dev.ironwright.protocols.loader.Span;
 import java.util.List;
 import java.util.Optional;
 
-/// Prints a failure: as text on standard error, or in the JSON object.
+/// Prints a command's failure to standard error and, if requested, as JSON or a CI report.
 record FailureReport(Failure failure) {
 
     /// @param model as named on the command line, when it was named
@@ -31,34 +30,26 @@ record FailureReport(Failure failure) {
 
     private void print(Console console) {
         var style = console.errInk();
-        var name = style.bad("ironwright: ");
-        switch (failure) {
-            case Failure.Refused(var message, var advice) -> {
-                console.note(LineWrapper.fold(name + message, "  "));
+        var summary = LineWrapper.fold(style.bad("ironwright: ") + Failure.message(failure), "  ");
+        switch (failure.detail()) {
+            case Failure.General(var _, var advice) -> {
+                console.note(summary);
                 advice.ifPresent(text -> console.note(LineWrapper.fold("  " + text, "  ")));
             }
-            case Failure.Interrupted _ -> console.note(name + Failure.Interrupted.MESSAGE);
-            case Failure.Late _ ->
-                    console.note(LineWrapper.fold(name + Failure.Late.MESSAGE, "  "));
             case Failure.Uncompiled(var diagnostics) -> {
                 diagnostics.forEach(each -> console.note(each.render()));
-                var errors = Words.count(diagnostics.size(), "error");
-                console.note(name + "the model does not compile: " + errors);
+                console.note(summary);
             }
             case Failure.Mistaken(var mistakes, var sources) -> {
                 var text = new MistakeText(sources, style);
                 mistakes.forEach(mistake -> console.note(text.lines(mistake)));
-                var number = Words.count(mistakes.size(), "mistake");
-                console.note(name + "the model cannot be checked: " + number);
+                console.note(summary);
             }
-            case Failure.Broken(var message, var _) ->
-                    console.note(LineWrapper.fold(name + message, "  "));
         }
     }
 
-    /// Each of the model's errors, where it is; or why there was no check.
     private List<Finding> findings() {
-        return switch (failure) {
+        return switch (failure.detail()) {
             case Failure.Uncompiled(var diagnostics) ->
                     diagnostics.stream()
                             .map(each ->
@@ -71,15 +62,9 @@ record FailureReport(Failure failure) {
                                 return error("model", each.what(), each.usualCause(), place);
                             })
                             .toList();
-            case Failure.Refused(var message, var _) -> List.of(error(message));
-            case Failure.Interrupted _ -> List.of(error(Failure.Interrupted.MESSAGE));
-            case Failure.Late _ -> List.of(error(Failure.Late.MESSAGE));
-            case Failure.Broken(var message, var _) -> List.of(error(message));
+            case Failure.General _ ->
+                    List.of(Finding.of("check", Finding.Outcome.ERROR, Failure.message(failure)));
         };
-    }
-
-    private static Finding error(String message) {
-        return Finding.of("check", Finding.Outcome.ERROR, message);
     }
 
     private static Finding error(String name, String message, String detail, Optional<Span> place) {
@@ -96,12 +81,9 @@ record FailureReport(Failure failure) {
 
     private JsonObject json(Optional<String> model) {
         var json = CheckJson.failed(model);
-        switch (failure) {
-            case Failure.Refused(var message, var _) ->
-                    json.add("error", ErrorJson.of("refused", message));
-            case Failure.Interrupted _ ->
-                    json.add("error", ErrorJson.of("interrupted", Failure.Interrupted.MESSAGE));
-            case Failure.Late _ -> json.add("error", ErrorJson.of("time", Failure.Late.MESSAGE));
+        switch (failure.detail()) {
+            case Failure.General(var kind, var _) ->
+                    json.add("error", ErrorJson.of(kind, Failure.message(failure)));
             case Failure.Uncompiled(var diagnostics) -> {
                 json.add("error", uncompiled(diagnostics));
                 json.add("errors", ErrorJson.ofTexts(diagnostics));
@@ -110,8 +92,6 @@ record FailureReport(Failure failure) {
                 json.add("error", ErrorJson.of(mistakes.getFirst(), sources));
                 json.add("errors", ErrorJson.of(mistakes, sources));
             }
-            case Failure.Broken(var message, var _) ->
-                    json.add("error", ErrorJson.of("system", message));
         }
         return json;
     }

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The completion script of the fish shell, which picocli does not write.
-///
-/// @param commands by name
+/// Generates the completion script for the fish shell, which picocli does not support.
 record Fish(Map<String, CommandSpec> commands) {
 
     List<String> lines() {

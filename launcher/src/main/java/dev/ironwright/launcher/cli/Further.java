@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a search found that kept going after the first violation.
+/// Exports the additional violations found by `check --keep-going`.
 record Further(Ready ready, Report report) {
 
     /// All that breaks, the first included, for programs; empty when the search ended with it.

@@ -15,34 +15,34 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// `generate`: writes an implementation that was run on every cell that the exploration
-/// reached.
+/// The `generate` command, which generates an implementation and tests it against the model.
 final class GenerateCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Generates an implementation, and runs every step that the exploration"
-                                + " reached through it.",
+                        "Generates an implementation and tests it against every"
+                                + " explored transition.",
                         Options.list(
-                                Options.value("--out", "DIR", "the folder to write it to"),
+                                Options.value("--out", "DIR", "the output folder"),
                                 Options.flag(
                                         "--keep",
-                                        "keeps what was changed by hand in DIR, when it does what"
-                                                + " the model does"),
+                                        "keeps manual edits in DIR if they still agree"
+                                                + " with the model"),
                                 OutputFile.forceOption(),
                                 Options.set(),
                                 Options.network(),
                                 Options.workers(),
-                                Options.value("--max-depth", "N", "explores N levels at most"),
+                                Options.value("--max-depth", "N", "limits the search depth to N"),
                                 Options.value("--max-states", "N", "explores N states at most"),
                                 Options.value(
-                                        "--max-time", "TIME", "explores for this long at most"),
+                                        "--max-time",
+                                        "TIME",
+                                        "limits the search time, such as 60s or 5m"),
                                 Options.value(
                                         "--walks",
                                         "N",
-                                        "also takes N random walks with the parameters of a running"
-                                                + " system")),
+                                        "also tests N random walks with production parameters")),
                         List.of(
                                 "generate lock --out lock-service",
                                 "generate MyProtocol.java --out build/mine --max-states 100000",
@@ -52,7 +52,10 @@ final class GenerateCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var folder = options.text("--out").map(Path::of).orElseThrow(GenerateCommand::homeless);
+        var folder =
+                options.text("--out")
+                        .map(Path::of)
+                        .orElseThrow(GenerateCommand::missingOutputDirectory);
         var choice = ModelChoice.of(options);
         var plan = options.search().plan();
         var again = again(choice, options);
@@ -84,7 +87,7 @@ final class GenerateCommand implements Command {
         };
     }
 
-    private static OptionException homeless() {
+    private static OptionException missingOutputDirectory() {
         return OptionException.noSuchValue("--out", "", "a folder, such as --out lock");
     }
 

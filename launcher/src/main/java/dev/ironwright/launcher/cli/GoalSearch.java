@@ -24,14 +24,13 @@ import dev.ironwright.launcher.text.ProgressText;
 import java.util.List;
 import java.util.Optional;
 
-/// `check --goal`: the shortest way to a goal, and nothing else.
+/// Implements `check --goal`, which finds a shortest trace to a goal and checks no other claim.
 record GoalSearch(CheckRequest request, Ready ready, ParsedOptions given) {
 
     ExitCode run(Console console) {
         refuseExpectation();
         if (given.format().isReport()) {
-            throw Failure.refused("--goal has no claims to report of; use --format text or json")
-                    .asException();
+            throw Failure.refused("--goal does not support CI reports; use --format text or json");
         }
         var goal = given.text("--goal").orElseThrow();
         var told = request.trace().isStandardOutput() ? console.aside() : console;
@@ -75,9 +74,9 @@ record GoalSearch(CheckRequest request, Ready ready, ParsedOptions given) {
     private void refuseExpectation() {
         if (given.has("--expect")) {
             throw Failure.refused(
-                            "a search for a goal has no verdict to expect: --goal --expect",
-                            "Its exit code says all: 0 met, 18 not reached, 78 a limit came first.")
-                    .asException();
+                    "--goal cannot be combined with --expect",
+                    "Use the exit code instead: 0 if reached, 18 if"
+                            + " unreachable, 78 if stopped at a limit.");
         }
     }
 
@@ -90,7 +89,7 @@ record GoalSearch(CheckRequest request, Ready ready, ParsedOptions given) {
             return new PathFinder(ready.instance(), request.plan())
                     .toGoal(from, goal, control, new ProgressText(line));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         } finally {
             line.done();
         }
@@ -122,20 +121,22 @@ record GoalSearch(CheckRequest request, Ready ready, ParsedOptions given) {
                             + " is met after "
                             + Words.count(trace.length() - 1L, "step")
                             + (request.plan().order().shortest()
-                                    ? ", and not before."
-                                    : ", perhaps sooner another way.");
+                                    ? "; no shorter trace exists."
+                                    : "; a shorter trace may exist.");
             case PathFinder.Way.None(var census) ->
                     style.bad("Not reached: ")
                             + goal
                             + " is true in none of the "
                             + Words.count(census.distinct(), "state")
-                            + (given.has("--from") ? " that can follow" : " within the bounds")
+                            + (given.has("--from")
+                                    ? " reachable from the start state"
+                                    : " within the bounds")
                             + ModelWords.constrained(
                                     ModelWords.constraints(ready.instance().model()))
                             + ".";
             case PathFinder.Way.Unknown(var _, var census) ->
                     style.careful("Unknown: ")
-                            + "a limit came before "
+                            + "the search reached a limit before "
                             + goal
                             + " was met in any of "
                             + Words.count(census.distinct(), "state")

@@ -23,13 +23,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `grade`: gives points for what students hand in.
+/// The `grade` command, which grades student submissions for a course exercise.
 final class GradeCommand implements Command {
 
     private static final String ALL = "--all";
     private static final String UNPROTECTED =
-            "There is no sandbox: bubblewrap (bwrap) is not installed, or does not work here. What"
-                    + " is handed in runs with your rights.";
+            "Submissions will run with your permissions and no sandbox, because"
+                    + " bubblewrap (bwrap) is missing or does not work. Install it to isolate"
+                    + " them.";
     private static final Duration TIME = Duration.ofMinutes(2);
 
     @Override
@@ -39,17 +40,17 @@ final class GradeCommand implements Command {
                         Options.value(
                                 ALL,
                                 "FOLDER",
-                                "grades each folder and each file that is handed in there,",
-                                "as many at a time as there are processors"),
+                                "grades every submission (folder or file) in FOLDER,",
+                                "running one per CPU in parallel"),
                         Options.value(
                                 "--max-time",
                                 "TIME",
-                                "ends a submission after 500ms, 60s or 5m (default: 2m)"),
+                                "time limit per submission, such as 60s (default: 2m)"),
                         Options.value(
-                                "--memory", "SIZE", "what a submission may take (default: 1g)"),
+                                "--memory", "SIZE", "memory limit per submission (default: 1g)"),
                         Options.format());
         return Options.spec(
-                        "Grades what students hand in for a lab of a course.",
+                        "Grades student submissions for a lab.",
                         Stream.concat(own.stream(), GradeFiles.options().stream()).toList(),
                         List.of(
                                 "grade course/lock course/lock/handout",
@@ -63,23 +64,22 @@ final class GradeCommand implements Command {
                                 1,
                                 "0..1",
                                 "SUBMISSION",
-                                "a folder with the files that the lab asks for,",
-                                "or the file where it asks for one"));
+                                "a folder with the submitted files, or the file itself",
+                                "if the lab requires only one"));
     }
 
     @Override
     public ExitCode run(ParsedOptions given, Console console) throws IOException {
         if (given.parameter(1).isPresent() == given.has(ALL)) {
             throw Failure.refused(
-                            "there is one submission, or a folder of them",
-                            "Write ./ironwright grade LAB SUBMISSION, or grade LAB --all FOLDER.")
-                    .asException();
+                    "grade requires either one submission or --all, but not both",
+                    "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
         }
         try {
             var lab = Lab.read(Path.of(given.parameter(0).orElseThrow()));
             return given.has(ALL) ? all(lab, given, console) : one(lab, given, console);
         } catch (LabException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -89,7 +89,7 @@ final class GradeCommand implements Command {
         var grader = grader(lab, given, Runtime.getRuntime().availableProcessors(), console);
         var grade = grader.grade(Submission.read(place, lab));
         if (grader.isStopped()) {
-            throw new Failure.Interrupted().asException();
+            throw Failure.interrupted();
         }
         if (given.format() == Format.JSON) {
             console.say(GradeJson.of(grade).toString());
@@ -105,10 +105,7 @@ final class GradeCommand implements Command {
         var places = Files.isDirectory(folder) ? Submission.all(folder, lab) : List.<Path>of();
         if (places.isEmpty()) {
             throw Failure.refused(
-                            "no folder is in there, and no file of the kind that the lab asks for:"
-                                    + " --all="
-                                    + folder)
-                    .asException();
+                    "no submissions found; add a folder or file for each student to " + folder);
         }
         var files = GradeFiles.of(given, places);
         int processors = Runtime.getRuntime().availableProcessors();
@@ -125,7 +122,7 @@ final class GradeCommand implements Command {
                                     }
                                 });
         if (grader.isStopped()) {
-            throw new Failure.Interrupted().asException();
+            throw Failure.interrupted();
         }
         var table = new GradeTable(lab, grades);
         if (isText) {
@@ -141,7 +138,7 @@ final class GradeCommand implements Command {
     private static Path existing(String name) {
         var place = Path.of(name);
         if (!Files.exists(place)) {
-            throw Failure.refused("no such file or folder: " + name).asException();
+            throw Failure.refused("no such file or folder: " + name);
         }
         return place;
     }

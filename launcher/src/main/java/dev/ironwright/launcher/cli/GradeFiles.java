@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The files that grades are written to, as asked for.
+/// The CSV, JUnit XML and Gradescope output files of the `grade` command.
 ///
-/// @param gradescope one for each submission, in the same order; none when not asked for
+/// @param gradescope one file per submission, in order; empty if not requested
 record GradeFiles(
         Optional<OutputFile> csv, Optional<OutputFile> junit, List<OutputFile> gradescope) {
 
@@ -28,14 +28,16 @@ record GradeFiles(
 
     static List<OptionSpec> options() {
         return Options.list(
-                Options.value(CSV, "FILE.csv", "writes the points of each level for a spreadsheet"),
+                Options.value(CSV, "FILE.csv", "writes each submission's points per level as CSV"),
                 Options.value(
-                        JUNIT, "FILE.xml", "writes a test report, a suite for each submission"),
+                        JUNIT,
+                        "FILE.xml",
+                        "writes a JUnit XML report with one suite per submission"),
                 Options.value(
                         GRADESCOPE,
                         "FILE.json",
-                        "writes what an autograder of Gradescope answers;",
-                        "with --all FILE-NAME.json for each submission"),
+                        "writes results in Gradescope's autograder format;",
+                        "with --all, one FILE-NAME.json per submission"),
                 OutputFile.forceOption());
     }
 

@@ -15,42 +15,46 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.util.List;
 import java.util.Set;
 
-/// `induct`: asks whether invariants are inductive, and whether they imply a property.
+/// The `induct` command, which checks that invariants are inductive and imply given properties.
 final class InductCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Decides whether invariants are inductive: whether steps keep them from"
-                                + " every type-correct state, reached or not.",
+                        "Checks whether invariants are inductive: preserved by every"
+                                + " step from every type-correct state, reachable or not.",
                         Options.list(
                                 Options.several(
                                         "--invariant",
                                         "NAME",
-                                        "one of the invariants that are to be inductive together",
-                                        "(may be repeated; default: all that the model has)"),
+                                        "an invariant to include in the conjunction",
+                                        "(may be repeated; default: all invariants)"),
                                 Options.several(
                                         "--property",
                                         "NAME",
-                                        "a claim that they are to imply (may be repeated)"),
+                                        "a claim that the invariants must imply (may"
+                                                + " be repeated)"),
                                 Options.set(),
                                 Options.network(),
                                 Options.value(
                                         "--max-time",
                                         "TIME",
-                                        "leaves undecided what is not decided after 60s, 5m or 1h",
+                                        "time limit, such as 60s; unfinished checks"
+                                                + " remain undecided",
                                         "(default: 10m)"),
                                 Options.workers(),
                                 Options.value(
                                         "--max-states",
                                         "N",
-                                        "explores N states at most to see what is reachable",
+                                        "state limit for testing whether"
+                                                + " counterexamples are reachable",
                                         "(default: 2000000)"),
                                 Options.choice(
                                         "--expect",
                                         InductRequest.VERDICTS,
-                                        "ends with 0 when this is the verdict (not-inductive:NAME",
-                                        "names the invariant too), and with 19 when it is not"),
+                                        "exits with status 0 if this is the verdict,"
+                                                + " otherwise 19;",
+                                        "not-inductive:NAME also specifies the invariant"),
                                 Options.format()),
                         List.of(
                                 "induct lock --invariant HolderIsLast --property MutualExclusion",
@@ -129,8 +133,7 @@ final class InductCommand implements Command {
         }
         console.note(
                 LineWrapper.fold(
-                        "Not the expected verdict: expected=%s found=%s"
-                                .formatted(expected.get(), verdict),
+                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which invariants of which model are to be inductive.
+/// The parsed arguments of the `induct` command.
 ///
-/// @param again a command line that asks the same
+/// @param again a command line that repeats the check
 record InductRequest(
         ModelChoice choice,
         List<String> invariants,
@@ -29,9 +29,8 @@ record InductRequest(
 
     static final List<String> VERDICTS = List.of("inductive", "not-inductive", "unknown");
 
-    /// What is expected to come out.
-    ///
-    /// @param invariant the one that is expected to be broken
+    /// The value of `induct --expect`: a verdict and, optionally, the invariant expected to
+    /// fail.
     record Expected(String verdict, Optional<String> invariant) {
 
         static Expected of(String text) {
@@ -82,7 +81,6 @@ record InductRequest(
                 again(choice, options));
     }
 
-    /// The question that is asked of this model, with as much time as is left.
     InductionCheck question(Instance instance, Duration left) {
         var model = instance.model();
         checkThere(model, invariants);
@@ -98,9 +96,9 @@ record InductRequest(
         for (var name : names) {
             if (model.claim(name).isEmpty()) {
                 throw Failure.refused(
-                                "no such claim: wanted=%s available=%s"
-                                        .formatted(name, InductionCheck.candidates(model)))
-                        .asException();
+                        "no such claim: %s; choose from %s"
+                                .formatted(
+                                        name, String.join(", ", InductionCheck.candidates(model))));
             }
         }
     }

@@ -10,18 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// What was kept.
-///
-/// @param students the mutant that each got
+/// The mutants saved by `mutate --save`, and the mutant assigned to each student.
 record KeptMutants(Path folder, List<Trial> mutants, Map<String, Trial> students) {
 
-    /// In a sentence or two.
     String words() {
         if (mutants.isEmpty()) {
-            return "No mutant came to what is to be kept: nothing was written.";
+            return "No mutants were saved, because none had the selected outcome. Select"
+                    + " another with --fate.";
         }
         var words =
-                "%s in %s: ./ironwright check %s:%s opens the first."
+                "Saved %s in %s. Check the first with ./ironwright check %s:%s."
                         .formatted(
                                 Words.count(mutants.size(), "mutant"),
                                 folder,
@@ -30,7 +28,8 @@ record KeptMutants(Path folder, List<Trial> mutants, Map<String, Trial> students
         return students.isEmpty()
                 ? words
                 : words
-                        + " There is a jar for each of %s, and students.csv says which mutant is in it."
+                        + (" Wrote a jar for each of %s; students.csv lists the assigned"
+                                        + " mutants.")
                                 .formatted(Words.count(students.size(), "student"));
     }
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `list`: the built-in protocols.
+/// The `list` command, which lists the built-in protocols or those in a source folder.
 final class ListCommand implements Command {
 
     @Override

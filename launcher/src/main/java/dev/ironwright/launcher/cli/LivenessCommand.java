@@ -9,7 +9,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 import java.util.List;
 
-/// `liveness`: decides the claims about behaviours alone, and says what fairness they need.
+/// The `liveness` command, which checks only liveness claims and reports the fairness they
+/// need.
 final class LivenessCommand implements Command {
 
     @Override
@@ -20,25 +21,25 @@ final class LivenessCommand implements Command {
                         Options.property(),
                         Options.network(),
                         Options.workers(),
-                        Options.value("--max-depth", "N", "stops after N levels"),
+                        Options.value("--max-depth", "N", "limits the search depth to N"),
                         Options.value("--max-states", "N", "stops after N distinct states"),
-                        Options.value("--max-time", "TIME", "stops after 500ms, 60s, 5m or 1h"),
+                        Options.value(
+                                "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
                         Options.choice(
                                 "--expect",
                                 Expectation.labels(),
-                                "ends with 0 when this is the verdict (liveness:NAME names the",
-                                "claim too), and with 19 when it is not"),
+                                "exits with status 0 if this is the verdict, otherwise 19;",
+                                "liveness:NAME also specifies the claim"),
                         Options.value(
                                 "--at",
                                 "FILE.itf.json[:N]",
-                                "decides nothing; says in which links of chains the states of a",
-                                "trace are, or the N-th of them, and what they wait for"),
+                                "instead of checking, shows the progress of each state of a",
+                                "trace (or of state N) along the liveness proof chains"),
                         Options.format(),
                         Options.trace(),
                         OutputFile.forceOption());
         return Options.spec(
-                        "Checks liveness: whether something good happens sooner or later. Shows a"
-                                + " behaviour in which it does not.",
+                        "Checks liveness claims under the model's fairness assumptions.",
                         options,
                         List.of(
                                 "liveness philosophers --set"
@@ -60,16 +61,14 @@ final class LivenessCommand implements Command {
         return CheckCommand.check(new CheckCommand.Run(request, ready, limit, given), console);
     }
 
-    /// The model with no other claims than those.
+    /// Restricts the model to its liveness claims.
     private static Ready aboutBehaviours(Ready ready, ModelChoice choice) {
         var temporal = ModelWords.temporal(ready.instance().model());
         if (temporal.isEmpty()) {
             throw Failure.refused(
-                            "the model claims nothing of behaviours within these bounds: model="
-                                    + ready.spec(),
-                            "Choose bounds with which a LeadsTo, AlwaysEventually, EventuallyAlways"
-                                    + " or Chain is asked, or add one.")
-                    .asException();
+                    "no liveness claim is enabled with these bounds in " + ready.spec(),
+                    "Add a LeadsTo, AlwaysEventually, EventuallyAlways or"
+                            + " Chain claim, or enable one with --set.");
         }
         return ready.claiming(temporal, choice.network());
     }

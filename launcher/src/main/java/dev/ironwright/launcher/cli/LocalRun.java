@@ -1,5 +1,8 @@
 package dev.ironwright.launcher.cli;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.launcher.cli.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
@@ -20,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// `run` with all servers on this machine.
+/// Implements the local mode of `run`, which starts every server as a process on this machine.
 record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Console console) {
 
     private static final int MOST_SERVERS = 32;
@@ -43,8 +45,8 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
     ExitCode run() throws BadConfigurationException, IOException {
         var code = generated.code();
         if (given.has("--bench") && !ready.instance().setup().serves()) {
-            throw Failure.refused("the protocol serves no clients: model=" + ready.spec())
-                    .asException();
+            throw Failure.refused(
+                    "--bench requires a protocol that serves clients, unlike " + ready.spec());
         }
         var settings = new LinkedHashMap<>(given.settings("--set"));
         given.text("--app").ifPresent(name -> settings.put(APPLICATION, application(name)));
@@ -67,7 +69,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
                     ? Measurement.of(given).take(code, servers, console)
                     : watch(new LocalCluster(servers, console));
         } finally {
-            delete(folder);
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 
@@ -90,7 +92,6 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         return interrupted.get() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
-    /// What clients ask for.
     static String request(ParsedOptions options) {
         return options.text("--request").orElse("1=1");
     }
@@ -107,9 +108,12 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         for (var name : settings.keySet()) {
             if (!bounds.contains(name) && !code.parameters().containsKey(name)) {
                 throw Failure.refused(
-                                "no such parameter: wanted=%s available=%s"
-                                        .formatted(name, code.parameters().keySet()))
-                        .asException();
+                        "no such parameter: %s; available parameters: %s"
+                                .formatted(
+                                        name,
+                                        code.parameters().isEmpty()
+                                                ? "none"
+                                                : String.join(", ", code.parameters().keySet())));
             }
         }
         // The model is explored with small values only, the servers take others as well.
@@ -123,7 +127,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         return counts;
     }
 
-    /// Servers would refuse these parameters one by one; this says so at once.
+    /// Validates the parameters once, before any server starts.
     private static void checkParameters(
             HostCode code, Map<String, Integer> counts, Map<String, String> parameters) {
         var servers = new ArrayList<HostName>();
@@ -132,7 +136,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         try {
             var _ = code.start(servers.getFirst(), servers, parameters);
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -146,15 +150,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
                 "  generated from the model; ./ironwright generate %s explores it and compares the two"
                         .formatted(ready.spec()),
                 ready.instance().setup().serves()
-                        ? "  type stop 1, start 1, ask and a request, or quit"
+                        ? "  type stop 1, start 1, ask REQUEST, or quit"
                         : "  type stop 1, start 1 or quit");
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 }

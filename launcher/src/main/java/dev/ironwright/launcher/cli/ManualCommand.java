@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// `manual`: all that `--help` says as one page for `man`.
+/// The `manual` command, which prints the help of all commands as a man page.
 final class ManualCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                "Prints the manual page, for man.",
+                "Prints the man page in troff format.",
                 List.of(),
                 List.of("manual > ~/.local/share/man/man1/ironwright.1"));
     }
@@ -26,12 +26,12 @@ final class ManualCommand implements Command {
         var page = new ArrayList<String>();
         page.add(".TH IRONWRIGHT 1 \"\" \"Ironwright " + Version.NUMBER + "\"");
         page.add(".SH NAME");
-        page.add("ironwright \\- explores distributed protocols written as Java records");
+        page.add("ironwright \\- model checker for distributed protocols written as Java records");
         page.add(".SH SYNOPSIS");
         page.add(".B ironwright");
         page.add("[\\fICOMMAND\\fR [\\fIOPTION\\fR]...]");
         page.add(".SH DESCRIPTION");
-        page.add("Without a command it opens the window.");
+        page.add("Without a command, Ironwright opens the workbench window.");
         page.add(".SH COMMANDS");
         for (var name : Commands.names()) {
             describe(name, Commands.described(name), page);
@@ -72,7 +72,7 @@ final class ManualCommand implements Command {
         return option.arity().max() == 0 ? names : names + " " + option.paramLabel();
     }
 
-    /// A line in which `troff` finds nothing to do.
+    /// Escapes a line for troff.
     private static String text(String line) {
         var plain = line.replace("\\", "\\e").replace("-", "\\-");
         return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;

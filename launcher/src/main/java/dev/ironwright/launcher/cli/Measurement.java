@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
-/// How fast servers answer, for `run --bench`.
+/// Measures server throughput and latency for `run --bench`.
 record Measurement(Benchmark.Load load, Workload workload, Format format) {
 
     private static final int MOST_CLIENTS = 1024;
@@ -49,10 +49,10 @@ record Measurement(Benchmark.Load load, Workload workload, Format format) {
             console.say(format == Format.JSON ? result.json() : result.text().stripTrailing());
             return ExitCode.OK;
         } catch (TimeoutException e) {
-            throw new IOException("the servers do not answer: " + e.getMessage(), e);
+            throw new IOException("the servers do not respond: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
             var why = String.valueOf(Throwables.getRootCause(e).getMessage());
-            throw Failure.refused(why, "Name another request with --request.").asException();
+            throw Failure.refused(why, "Specify a valid request with --request.");
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
         }

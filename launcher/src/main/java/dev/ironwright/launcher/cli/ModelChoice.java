@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which model, within which bounds, with which of its claims.
+/// The model, bounds and claims selected on the command line.
 ///
-/// @param spec the model as named on the command line
-/// @param settings bounds that were given
-/// @param suggested bounds to take where the model has them and none were given
-/// @param properties the claims to look at; all when there are none
+/// @param spec the model's name or path
+/// @param settings the bounds set explicitly
+/// @param suggested fallback values, ignored for bounds that the model does not declare
+/// @param properties the claims to check; empty for all
 record ModelChoice(
         String spec,
         Map<String, String> settings,
@@ -37,7 +37,7 @@ record ModelChoice(
         Optional<Network> network,
         List<Path> classPath) {
 
-    /// The model at hand.
+    /// A loaded model, instantiated with its bounds.
     record Ready(String spec, Loaded loaded, Instance instance) {
 
         /// The counterexample, to be printed.
@@ -99,7 +99,6 @@ record ModelChoice(
         return load(loaded());
     }
 
-    /// The same with a model that was loaded.
     Ready load(Loaded loaded) {
         var all = new LinkedHashMap<String, String>();
         loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
@@ -113,9 +112,9 @@ record ModelChoice(
         try {
             return new Ready(spec, loaded, claiming(loaded.model()).within(all, network));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, loaded.sources()).asException();
+            throw Failure.mistaken(e, loaded.sources());
         }
     }
 
@@ -123,7 +122,7 @@ record ModelChoice(
         try {
             return Loader.load(spec, classPath);
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, Loader.sources(spec)).asException();
+            throw Failure.mistaken(e, Loader.sources(spec));
         }
     }
 

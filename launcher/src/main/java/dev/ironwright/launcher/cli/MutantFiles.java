@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Where mutants are kept: the model with a seeded bug for each, and jars for who should not read them.
+/// The options of `mutate --save`, which saves mutants as seeded bugs or as jars without
+/// source.
 ///
-/// @param folder where to; empty when nothing is kept
-/// @param fates what became of those that are kept
-/// @param jars whether each is also a jar
-/// @param students each gets a jar with one of them
+/// @param folder the output folder; empty to save nothing
+/// @param fates the outcomes for which a mutant is saved
+/// @param jars whether to also write a jar per mutant
+/// @param students the students who each receive a jar with one mutant
 record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<String> students) {
 
     private static final String SAVE = "--save";
@@ -42,35 +43,33 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
                 Options.value(
                         SAVE,
                         "DIR",
-                        "keeps the model there, with those that a claim kills",
+                        "saves the model, with the mutants killed by a safety claim",
                         "as seeded bugs: ./ironwright check DIR:m11"),
                 Options.several(
                         FATE,
                         String.join("|", FATES),
-                        "keeps those that came to this instead (may be repeated)"),
-                Options.flag(JARS, "with --save: each as a jar, too, which hides its source"),
+                        "with --save: selects mutants by outcome (may be repeated)"),
+                Options.flag(JARS, "with --save: also writes each mutant as a jar without source"),
                 Options.value(
                         FOR,
                         "FILE",
-                        "with --save: for each name in this file, one a line,",
-                        "a jar with a mutant, the same whoever else is there"));
+                        "with --save: writes a mutant jar for each name in FILE (one per",
+                        "line); adding or removing names does not affect the others"));
     }
 
     static MutantFiles of(ParsedOptions options) throws IOException {
         var folder = options.text(SAVE).map(Path::of);
         for (var option : List.of(FATE, JARS, FOR)) {
             if (folder.isEmpty() && options.has(option)) {
-                throw Failure.refused(option + " is about the mutants that " + SAVE + " keeps")
-                        .asException();
+                throw Failure.refused(option + " requires " + SAVE + " DIR");
             }
         }
         if (folder.isPresent()) {
             refuseTaken(folder.get());
             if (options.has("--network")) {
                 throw Failure.refused(
-                                "a seeded bug has the network of its model: --save goes without"
-                                        + " --network")
-                        .asException();
+                        "--save cannot be combined with --network; set the"
+                                + " network in the model instead");
             }
         }
         var fates = options.all(FATE);
@@ -96,8 +95,8 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
         }
         if (Files.exists(folder)) {
             throw Failure.refused(
-                            "there is something already: --save=" + folder, "Name a new folder.")
-                    .asException();
+                    "the target of --save exists and is not an empty folder: " + folder,
+                    "Specify a new or empty folder.");
         }
     }
 
@@ -115,13 +114,13 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
                         .toList();
         for (var name : names) {
             if (!FILE_NAME.matcher(name).matches() || name.startsWith(".")) {
-                throw OptionException.noSuchValue(FOR, name, "names that a file can have");
+                throw OptionException.noSuchValue(FOR, name, "names that are valid file names");
             }
         }
         return names;
     }
 
-    /// Keeps those that came to what is wanted; nothing when nothing is to be kept.
+    /// Saves the mutants with a selected outcome, if `--save` was given.
     Optional<KeptMutants> keep(Ready ready, List<Trial> trials) throws IOException {
         if (folder.isEmpty()) {
             return Optional.empty();

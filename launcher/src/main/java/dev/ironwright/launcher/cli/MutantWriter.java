@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes mutants into a folder: the model, a seeded bug for each mutant, and jars.
+/// Writes a model's sources to a folder, with a `.variant` patch and optional jar per mutant.
 record MutantWriter(Path folder, Ready ready) {
 
     /// Writes these; nothing at all when there are none.

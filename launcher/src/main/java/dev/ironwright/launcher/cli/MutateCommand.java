@@ -26,14 +26,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// `mutate`: changes the model in small ways, and says which claims notice.
+/// The `mutate` command, which runs mutation testing on a model's claims.
 final class MutateCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Mutation testing: changes a protocol in small ways, one at a time, and"
-                                + " says which claims notice.",
+                        "Mutation testing: makes small changes to a protocol and"
+                                + " reports which claims detect them.",
                         Stream.concat(options().stream(), MutantFiles.options().stream()).toList(),
                         List.of(
                                 "mutate lock",
@@ -58,9 +58,9 @@ final class MutateCommand implements Command {
                 Options.value(
                         "--budget",
                         "TIME",
-                        "how long to explore each mutant (default: 10s),",
-                        "and the model itself ten times as long"),
-                Options.value("--max-states", "N", "explores N states of each at most"),
+                        "time limit per mutant (default: 10s);",
+                        "the original model gets ten times as long"),
+                Options.value("--max-states", "N", "explores at most N states per mutant"),
                 Options.format());
     }
 

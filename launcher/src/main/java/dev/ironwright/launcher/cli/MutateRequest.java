@@ -9,11 +9,10 @@ import dev.ironwright.protocols.mutator.Kind;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Which mutants of which model are tried, and for how long each.
+/// The parsed arguments of the `mutate` command.
 ///
-/// @param kinds the kinds to try
-/// @param limit how many at most
-/// @param again a command line that does the same
+/// @param limit the maximum number of mutants to test
+/// @param again a command line that repeats the run
 record MutateRequest(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, String again) {
 
     MutateRequest {

@@ -15,10 +15,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `new`: writes a Maven project with a small protocol, a seeded bug and a test.
+/// The `new` command, which creates a Maven project with a protocol, a seeded bug and a test.
 final class NewCommand implements Command {
 
-    private static final String ADVICE = "Name another one; nothing was written.";
+    private static final String ADVICE = "Choose another project name. Nothing was written.";
 
     @Override
     public CommandSpec spec() {
@@ -53,7 +53,7 @@ final class NewCommand implements Command {
         console.say("Next:");
         var source = folder.resolve(project.source()).toString();
         console.say("  " + new CommandLineBuilder("check").parameter(source));
-        console.say("  mvn test, in the folder: its README.md says what that needs");
+        console.say("  mvn test, in the folder: see README.md for the prerequisites");
         return ExitCode.OK;
     }
 
@@ -61,7 +61,7 @@ final class NewCommand implements Command {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw Failure.refused("no folder can have this name: " + e.getMessage()).asException();
+            throw Failure.refused("invalid folder name: " + e.getMessage());
         }
     }
 
@@ -70,20 +70,18 @@ final class NewCommand implements Command {
             return ProjectName.of(
                     String.valueOf(folder.toAbsolutePath().normalize().getFileName()));
         } catch (IllegalArgumentException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
     private static void refuseTaken(Path folder) throws IOException {
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw Failure.refused("there is a file of this name: file=" + folder, ADVICE)
-                    .asException();
+            throw Failure.refused("a file with this name already exists: " + folder, ADVICE);
         }
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 if (files.findAny().isPresent()) {
-                    throw Failure.refused("the folder is not empty: folder=" + folder, ADVICE)
-                            .asException();
+                    throw Failure.refused("the folder is not empty: " + folder, ADVICE);
                 }
             }
         }

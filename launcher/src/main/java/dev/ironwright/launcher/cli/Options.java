@@ -10,18 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Describes options in one line each. Values stay texts here and are read by [ParsedOptions].
+/// Factories for picocli option definitions. [ParsedOptions] converts the options' values.
 final class Options {
 
-    /// What a positional parameter that names a model is called.
     static final String MODEL = "MODEL";
 
-    /// What a positional parameter that names a scenario is called.
     static final String SCENARIO = "SCENARIO";
 
     private Options() {}
 
-    /// An option without a value.
     static OptionSpec flag(String name, String... description) {
         return OptionSpec.builder(name)
                 .arity("0")
@@ -30,7 +27,6 @@ final class Options {
                 .build();
     }
 
-    /// An option with a value.
     static OptionSpec value(String name, String label, String... description) {
         return OptionSpec.builder(name)
                 .arity("1")
@@ -66,17 +62,17 @@ final class Options {
         return several(
                 "--set",
                 "NAME=VALUE",
-                "gives a bound another value than its default;",
+                "sets a bound (a parameter of the model);",
                 "a list is written --set ids=3,1,2");
     }
 
     static OptionSpec property() {
-        return several("--property", "NAME", "looks at this claim only (may be repeated)");
+        return several("--property", "NAME", "checks only this claim (may be repeated)");
     }
 
     static OptionSpec network() {
         return choice(
-                "--network", ParsedOptions.networks(), "another network than the protocol's own");
+                "--network", ParsedOptions.networks(), "overrides the protocol's network model");
     }
 
     static OptionSpec deadlock() {
@@ -87,7 +83,7 @@ final class Options {
         return value(
                 "--from",
                 "FILE.itf.json[:N]",
-                "begins at the N-th state of a trace, or at its last,",
+                "starts from state N of a trace (default: its last state)",
                 "instead of the initial states");
     }
 
@@ -103,22 +99,22 @@ final class Options {
         return choice(
                 "--format",
                 List.of("text", "json"),
-                "json: nothing but one JSON object on standard output");
+                "json: prints a single JSON object to standard output");
     }
 
     static OptionSpec workers() {
-        return value("--workers", "N", "threads (default: one for each processor)");
+        return value("--workers", "N", "number of search threads (default: one per CPU)");
     }
 
-    /// These, and how and where states are kept.
+    /// Appends the options for state storage.
     static List<OptionSpec> withStorage(List<OptionSpec> options) {
         var storage =
                 List.of(
                         value(
                                 "--memory",
                                 "SIZE",
-                                "stops before the process takes more than 512m or 4g of memory",
-                                "(default: three quarters of what the machine has)"),
+                                "memory limit for the process, such as 512m or 4g",
+                                "(default: three quarters of the machine's memory)"),
                         flag(
                                 "--exact",
                                 "compares whole states instead of fingerprints;",
@@ -136,7 +132,7 @@ final class Options {
     }
 
     static OptionSpec every() {
-        return value("--every", "TIME", "how long to search between checkpoints (default: 5m)");
+        return value("--every", "TIME", "interval between checkpoints (default: 5m)");
     }
 
     static OptionSpec scenario(String... description) {
@@ -151,7 +147,6 @@ final class Options {
                 "- writes it to standard output");
     }
 
-    /// What stands at a place.
     static PositionalParamSpec parameter(
             int place, String arity, String label, String... description) {
         return PositionalParamSpec.builder()
@@ -164,7 +159,6 @@ final class Options {
                 .build();
     }
 
-    /// The model, which every command but a few needs.
     static PositionalParamSpec model() {
         return parameter(
                 0,

@@ -12,10 +12,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// An output file. It replaces what a command wrote and nobody changed since; anything else only
-/// where `--force` is given.
+/// An output file with overwrite protection. Without `--force`, it replaces only files that
+/// Ironwright wrote and that have not been edited since.
 ///
-/// @param option for messages
+/// @param option the option that named the file, for error messages
 record OutputFile(Path path, String option, boolean force) {
 
     private static final String FORCE = "--force";
@@ -23,14 +23,14 @@ record OutputFile(Path path, String option, boolean force) {
 
     static OptionSpec forceOption() {
         return Options.flag(
-                FORCE, "replaces files that no command wrote, or that were changed since");
+                FORCE, "overwrites files that were edited or not written by Ironwright");
     }
 
     static boolean isForced(ParsedOptions options) {
         return options.has(FORCE);
     }
 
-    /// Refuses at once what could not be written after a long search.
+    /// Validates the path early, so that a long search does not end with an unwritable file.
     static OutputFile of(String option, String name, ParsedOptions options) {
         return of(option, name, "", options);
     }
@@ -64,7 +64,10 @@ record OutputFile(Path path, String option, boolean force) {
     /// Writes a text that has a [Seal] in it.
     void write(String text) throws IOException {
         if (!force && !isFree(text)) {
-            throw new FileAlreadyExistsException(path.toString(), null, "it came meanwhile");
+            throw new FileAlreadyExistsException(
+                    path.toString(),
+                    null,
+                    "the file appeared or changed during the run; use --force to overwrite it");
         }
         Files.writeString(path, text);
     }
@@ -72,7 +75,10 @@ record OutputFile(Path path, String option, boolean force) {
     /// Writes a picture or another file that is not read as text.
     void write(byte[] content) throws IOException {
         if (!force && !isFree(new String(content, StandardCharsets.UTF_8))) {
-            throw new FileAlreadyExistsException(path.toString(), null, "it came meanwhile");
+            throw new FileAlreadyExistsException(
+                    path.toString(),
+                    null,
+                    "the file appeared or changed during the run; use --force to overwrite it");
         }
         Files.write(path, content);
     }
@@ -81,10 +87,10 @@ record OutputFile(Path path, String option, boolean force) {
     private void refuseForeign(String text) {
         if (!force && !isFree(text)) {
             throw Failure.refused(
-                            "the file was not written by Ironwright, or was changed since: %s=%s"
-                                    .formatted(option, path),
-                            "Name another file, or replace it with --force.")
-                    .asException();
+                    ("%s would overwrite %s, which was edited or was not"
+                                    + " written by Ironwright")
+                            .formatted(option, path),
+                    "Choose another file, or replace it with --force.");
         }
     }
 

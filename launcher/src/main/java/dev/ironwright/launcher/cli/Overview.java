@@ -9,18 +9,17 @@ import dev.ironwright.invariants.report.text.LineWrapper;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What `./ironwright --help` says.
+/// The top-level `--help` text, which lists the commands and exit codes.
 final class Overview {
 
     private Overview() {}
 
     static List<String> lines(AnsiStyle style) {
         var lines = new ArrayList<String>();
-        lines.add("Ironwright explores distributed protocols written as Java records.");
-        lines.add("");
         lines.add(
-                style.strong("./ironwright")
-                        + " opens the window. With a command it does one thing:");
+                "Ironwright is a model checker for distributed protocols written as Java records.");
+        lines.add("");
+        lines.add(style.strong("./ironwright") + " without arguments opens the window. Commands:");
         lines.add("");
         for (var name : Commands.names()) {
             var summary = Commands.described(name).usageMessage().description()[0];
@@ -32,16 +31,16 @@ final class Overview {
                     ofCheckout(
                             style,
                             "bench",
-                            "Measures whole processes beside SPIN and random reads."));
-            lines.add(ofCheckout(style, "package", "Makes what others install."));
+                            "Runs the benchmarks, including a comparison with SPIN."));
+            lines.add(ofCheckout(style, "package", "Builds installable packages."));
         }
         lines.add("");
-        lines.add("./ironwright COMMAND --help explains its options. To begin:");
+        lines.add("Run ./ironwright COMMAND --help for a command's options. To get started:");
         lines.add("");
         lines.add("  ./ironwright list");
         lines.add("  ./ironwright check two-phase-commit");
         lines.add("");
-        lines.add("What a command ends with:");
+        lines.add("Exit codes:");
         lines.add("");
         for (var code : ExitCode.values()) {
             lines.add("  %3d  %s".formatted(code.number(), code.meaning()));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The options that were given, read into the types that commands want.
+/// Typed, validated access to the arguments of a parsed command line.
 public final class ParsedOptions {
 
     private final ParseResult parsed;
@@ -26,7 +26,6 @@ public final class ParsedOptions {
         this.parsed = parsed;
     }
 
-    /// The parameter at this place.
     public Optional<String> parameter(int place) {
         return parsed.hasMatchedPositional(place)
                 ? Optional.of(parsed.matchedPositionalValue(place, ""))
@@ -49,12 +48,10 @@ public final class ParsedOptions {
         return List.copyOf(parsed.originalArgs());
     }
 
-    /// True when the option was given.
     public boolean has(String option) {
         return parsed.hasMatchedOption(option);
     }
 
-    /// The value of an option.
     public Optional<String> text(String option) {
         return Optional.ofNullable(parsed.matchedOptionValue(option, (String) null));
     }
@@ -103,14 +100,12 @@ public final class ParsedOptions {
         return OptionValues.choice(option, text(option).orElse(words.getFirst()), words);
     }
 
-    /// How to search.
     SearchOptions search() {
         return SearchOptions.of(
                 Maps.transformValues(
                         options(), values -> values.isEmpty() ? "" : values.getLast()));
     }
 
-    /// What standard output is for.
     Format format() {
         var known = parsed.commandSpec().findOption("--format").completionCandidates();
         return Format.of(choice("--format", List.copyOf(Lists.newArrayList(known))));
@@ -132,7 +127,6 @@ public final class ParsedOptions {
         return "one of " + String.join(", ", networks());
     }
 
-    /// The names of the networks.
     static List<String> networks() {
         return Arrays.stream(Network.values()).map(Network::label).toList();
     }

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// What can be read from a command line that does not parse, such as its format.
+/// Extracts the output format and model name from unparsed arguments, so that even usage errors
+/// are reported in the requested format.
 record RawArguments(List<String> words) {
 
     Format format() {

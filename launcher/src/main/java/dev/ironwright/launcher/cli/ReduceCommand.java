@@ -28,7 +28,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// `reduce`: from single receives and sends to atomic steps of hosts.
+/// The `reduce` command, which applies Lipton reduction to reorder a log of send and receive
+/// events into atomic host steps.
 final class ReduceCommand implements Command {
 
     private static final long SEED = 1;
@@ -38,26 +39,26 @@ final class ReduceCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Shows that a log of single receives and sends does the same as atomic host"
-                            + " steps, by moving events that commute, or refuses it with the two"
-                            + " events that break the rule.",
+                        "Reorders a log of sends and receives into equivalent atomic"
+                                + " host steps, or reports the two events that prevent it.",
                         Options.list(
                                 Options.set(),
                                 Options.network(),
                                 Options.value(
                                         "--seed",
                                         "N",
-                                        "the order in which the events of a trace come"
+                                        "random seed for interleaving a trace's events"
                                                 + " (default: 1)"),
                                 Options.value(
                                         "--events",
                                         "FILE.jsonl",
-                                        "writes the log that was made of a trace"),
+                                        "writes the event log derived from the trace"),
                                 Options.choice(
                                         "--expect",
                                         List.of(REDUCED, REFUSED),
-                                        "ends with 0 when this is the verdict (refused:RULE names",
-                                        "the rule too), and with 19 when it is not"),
+                                        "exits with status 0 if this is the verdict,"
+                                                + " otherwise 19;",
+                                        "refused:RULE also specifies the violated rule"),
                                 OutputFile.forceOption(),
                                 Options.format()),
                         List.of(
@@ -68,11 +69,13 @@ final class ReduceCommand implements Command {
                                 0,
                                 "1",
                                 "FILE",
-                                "a trace that check --trace wrote, or a log with one event in a"
-                                        + " line"))
+                                "a trace from check --trace, or a log with one event per line"))
                 .addPositional(
                         Options.parameter(
-                                1, "0..1", Options.MODEL, "another model than a trace names"));
+                                1,
+                                "0..1",
+                                Options.MODEL,
+                                "the model (default: the one named in the trace)"));
     }
 
     @Override
@@ -91,9 +94,7 @@ final class ReduceCommand implements Command {
             return EventLogJson.read(text);
         } catch (EventLogJson.UnreadableException e) {
             throw Failure.refused(
-                            String.valueOf(e.getMessage()),
-                            "docs/analysis.md has the format of a log.")
-                    .asException();
+                    String.valueOf(e.getMessage()), "See docs/analysis.md for the log format.");
         }
     }
 
@@ -104,18 +105,16 @@ final class ReduceCommand implements Command {
                         .or(() -> TraceCommand.modelOf(options.parameter(0).orElseThrow(), file))
                         .orElseThrow(() ->
                                 Failure.refused(
-                                                "the trace names no model: model=",
-                                                "Name one behind the file.")
-                                        .asException());
+                                        "the trace names no model",
+                                        "Specify the model after the file name."));
         var ready = TraceCommand.choice(spec, file, options).load();
         var trace = replayed(ready, file);
         var network = ready.instance().setup().network();
         var refusal = Interleaving.refusal(trace, network);
         if (refusal.isPresent()) {
             throw Failure.refused(
-                            "a trace of hosts that send and receive: " + refusal.get(),
-                            "Reduction speaks of hosts that share nothing but packets.")
-                    .asException();
+                    "the trace cannot be reduced: " + refusal.get(),
+                    "Use a model whose hosts communicate only by messages.");
         }
         var seed = options.seed("--seed").orElse(SEED);
         var log = Interleaving.of(trace, network, new SplittableRandom(seed));
@@ -125,7 +124,7 @@ final class ReduceCommand implements Command {
                     .write(Seal.inJson("{", lines));
         }
         if (new Equivalence(ready.instance()).of(trace, Reduction.of(log).steps()).isEmpty()) {
-            throw new IllegalStateException("the model cannot take the steps: seed=" + seed);
+            throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
         }
         return reduce(log, options, console);
     }
@@ -135,10 +134,8 @@ final class ReduceCommand implements Command {
             case Replay.Answer.Accepted(var trace) -> trace;
             case Replay.Answer.NoSuchStart _, Replay.Answer.Refused _ ->
                     throw Failure.refused(
-                                    "the model cannot do what the trace tells: model="
-                                            + ready.spec(),
-                                    "./ironwright trace FILE says at which step and why.")
-                            .asException();
+                            "the trace does not match the model " + ready.spec(),
+                            "Run ./ironwright trace FILE to see which step differs.");
         };
     }
 
@@ -188,8 +185,7 @@ final class ReduceCommand implements Command {
         }
         console.note(
                 LineWrapper.fold(
-                        "Not the expected verdict: expected=%s found=%s"
-                                .formatted(expected.get(), verdict),
+                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

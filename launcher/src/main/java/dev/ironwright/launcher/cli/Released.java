@@ -5,14 +5,14 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
 import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.report.Seal;
 import dev.ironwright.invariants.report.text.Plain;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
 
-/// Recognises files that released versions wrote before they put a [Seal] on them.
+/// Recognises traces and scenarios written by older releases, which added no checksum, so that
+/// they can be overwritten without `--force`.
 final class Released {
 
     private Released() {}

@@ -11,24 +11,26 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `resume`: goes on with a check from its checkpoint.
-///
-/// A built-in protocol that is not what it was when the checkpoint was written is checked anew, within
-/// the same bounds. Of a user's own protocol the difference is told instead.
+/// The `resume` command, which continues a check from its checkpoint. If the protocol has
+/// changed incompatibly, a built-in one is checked from the start, and a user's own causes an
+/// error.
 final class ResumeCommand implements Command {
 
-    static final String SUMMARY = "Goes on with a check from its checkpoint.";
+    static final String SUMMARY = "Resumes a check from its checkpoint.";
 
     @Override
     public CommandSpec spec() {
         var options =
                 Options.list(
-                        Options.value("--memory", "SIZE", "another limit than before"),
+                        Options.value("--memory", "SIZE", "overrides the saved memory limit"),
                         Options.every(),
                         Options.workers(),
-                        Options.value("--max-depth", "N", "another limit than before"),
-                        Options.value("--max-states", "N", "another limit than before"),
-                        Options.value("--max-time", "TIME", "counted from now"),
+                        Options.value("--max-depth", "N", "overrides the saved depth limit"),
+                        Options.value("--max-states", "N", "overrides the saved state limit"),
+                        Options.value(
+                                "--max-time",
+                                "TIME",
+                                "time limit, counted from when the search resumes"),
                         Options.format(),
                         Options.trace(),
                         OutputFile.forceOption(),
@@ -66,7 +68,8 @@ final class ResumeCommand implements Command {
                 throw e;
             }
             console.note(
-                    "This version has another %s than the checkpoint: the search starts again."
+                    ("The built-in model %s has changed since the checkpoint, so the"
+                                    + " search starts again.")
                             .formatted(words.getFirst()));
             return CheckCommand.run(request.beginningAnew(folder, words, asked), asked, console);
         }

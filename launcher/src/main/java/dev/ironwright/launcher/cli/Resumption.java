@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The words of a check as they are kept in its checkpoint.
+/// Converts the arguments of a check to and from the form stored in its checkpoint.
 final class Resumption {
 
     /// Where the checkpoint is may change, and what was to be replaced was replaced.
@@ -29,7 +29,7 @@ final class Resumption {
 
     private Resumption() {}
 
-    /// What was asked for: files by their whole path, whatever the folder it is resumed from.
+    /// Returns the arguments with absolute paths, so that they work from any folder.
     static List<String> words(ParsedOptions given) {
         var model = given.parameter(0).orElseThrow();
         var words = new ArrayList<String>();
@@ -71,7 +71,7 @@ final class Resumption {
         return file.equals("-") ? file : Path.of(file).toAbsolutePath().toString();
     }
 
-    /// The words of a saved check and then other options, which go before them.
+    /// Returns the saved arguments, followed by options that override them.
     static List<String> words(List<String> saved, String type, Map<String, List<String>> options) {
         var words = new ArrayList<>(new SavedRequest(saved).words());
         words.set(0, model(saved.getFirst(), type));

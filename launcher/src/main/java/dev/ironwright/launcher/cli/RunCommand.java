@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `run`: starts what is generated.
+/// The `run` command, which generates servers from a protocol and starts them.
 final class RunCommand implements Command {
 
-    /// What a server of a cluster takes from its configuration, or cannot do alone.
+    /// The options that apply only to a local cluster.
     private static final List<String> OF_LOCAL =
             List.of("--local", "--set", "--log", "--for", "--request", "--bench", "--transport");
 
@@ -32,8 +32,8 @@ final class RunCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Runs a protocol: its servers as processes of this machine, with a client,"
-                                + " or one server of a cluster.",
+                        "Runs a protocol's generated servers: a local cluster with a"
+                                + " client, or one server of a distributed cluster.",
                         options(),
                         List.of(
                                 "run iron-rsl --local 3",
@@ -51,41 +51,45 @@ final class RunCommand implements Command {
                         "N",
                         "starts N servers of the first role (default: as many as"
                                 + " the model has)"),
-                Options.value("--for", "TIME", "ends after 60s, 5m or 1h"),
+                Options.value("--for", "TIME", "stops after this time, such as 60s, 5m or 1h"),
                 Options.flag(
                         "--in-memory",
-                        "a server that stops forgets everything; without it, all"
-                                + " is on disk before it answers"),
+                        "disables persistence; by default, a server writes its state"
+                                + " to disk before responding"),
                 Options.value(
-                        "--request", "TEXT", "what the client asks again and again (default: 1=1)"),
+                        "--request", "TEXT", "the request that the client repeats (default: 1=1)"),
                 Options.value(
                         "--bench",
                         "TIME",
-                        "sends requests as fast as it can for this long, and says"
-                                + " how fast they are answered"),
+                        "measures throughput and latency under full load for this time"),
                 Options.value(
-                        "--clients", "N", "with --bench: requests under way at once (default: 1)"),
-                Options.value("--value-size", "N", "with --bench: puts values of N characters"),
+                        "--clients",
+                        "N",
+                        "with --bench: number of requests in flight (default: 1)"),
+                Options.value(
+                        "--value-size",
+                        "N",
+                        "with --bench: writes values of N characters to random keys"),
                 Options.format(),
                 Options.value(
                         "--app",
                         "NAME",
-                        "what is replicated: counter, key-value, or a Java file"
-                                + " with a state machine of your own"),
-                Options.value("--log", "DIR", "writes every step there, for conform"),
+                        "the replicated application: counter, key-value, or a Java"
+                                + " file with a custom state machine"),
+                Options.value("--log", "DIR", "logs every step to DIR, for the conform command"),
                 Options.value(
                         "--transport",
                         "KIND",
-                        "what carries short packets between servers: tcp or udp"
+                        "transport for small packets between servers: tcp or udp"
                                 + " (default: tcp)"),
-                Options.several(
-                        "--set", "NAME=VALUE", "gives a parameter another value than its default"),
+                Options.several("--set", "NAME=VALUE", "sets a parameter of the protocol"),
                 Options.value(
                         "--replica",
                         "N",
-                        "runs one server of a cluster, by its name or its place, in"
+                        "runs one server of a cluster, given by name or index, in"
                                 + " this process"),
-                Options.value("--config", "FILE", "the configuration of that cluster"));
+                Options.value(
+                        "--config", "FILE", "with --replica: the cluster's configuration file"));
     }
 
     @Override
@@ -100,7 +104,7 @@ final class RunCommand implements Command {
                     ? replica(given, generated.code())
                     : new LocalRun(given, ready, generated, console).run();
         } catch (BadConfigurationException e) {
-            throw Failure.refused(String.valueOf(e.getMessage())).asException();
+            throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -110,7 +114,8 @@ final class RunCommand implements Command {
         refuse(
                 given,
                 OF_LOCAL,
-                "is said by the configuration of the cluster, or is for run --local");
+                "applies only to run --local; omit it, and configure the server in"
+                        + " the --config file");
         var file = given.text("--config").orElseThrow(() -> missing("--config", "cluster.conf"));
         var word = given.text("--replica").orElseThrow(() -> missing("--replica", "0"));
         var configuration = ClusterConfiguration.read(Path.of(file), code);
@@ -120,10 +125,10 @@ final class RunCommand implements Command {
                 .filter(application -> !application.equalsIgnoreCase(said))
                 .ifPresent(application -> {
                     throw Failure.refused(
-                                    "all servers replicate the same, as their configuration says",
-                                    "Write set.%s = %s into %s"
-                                            .formatted(LocalRun.APPLICATION, application, file))
-                            .asException();
+                            "--app does not match the application in the"
+                                    + " cluster's configuration",
+                            "Write set.%s = %s into %s"
+                                    .formatted(LocalRun.APPLICATION, application, file));
                 });
         var servers = configuration.servers();
         var server =
@@ -143,7 +148,7 @@ final class RunCommand implements Command {
                 .filter(given::has)
                 .findFirst()
                 .ifPresent(option -> {
-                    throw Failure.refused(option + " " + why).asException();
+                    throw Failure.refused(option + " " + why);
                 });
     }
 
@@ -151,11 +156,12 @@ final class RunCommand implements Command {
         return place.equals(String.valueOf(servers.indexOf(server)));
     }
 
-    private static FailureException missing(String option, String example) {
+    private static Failure missing(String option, String example) {
         return Failure.refused(
-                        "one server of a cluster needs --replica and --config: missing=" + option,
-                        "Add %s %s".formatted(option, example))
-                .asException();
+                "running a single server requires both --replica and"
+                        + " --config; missing "
+                        + option,
+                "Add %s %s".formatted(option, example));
     }
 
     static Ready model(ParsedOptions given) {

@@ -21,16 +21,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// `--save-as`: a trace as a file that others can look at, of the kind that its name says.
+/// Implements `trace --save-as`, which exports a trace in the format given by the file
+/// extension.
 ///
-/// @param picture the number of a state whose picture is wanted instead
+/// @param picture the number of the state to draw, if `--picture` was given
 record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
 
     private static final String OPTION = "--save-as";
     private static final String PICTURE = "--picture";
     private static final String HISTORY = "--history";
 
-    /// What is saved of a trace.
+    /// The content to export: the whole trace, a picture of one state, or the client history.
     enum Part {
         ALL,
         PICTURE,
@@ -49,30 +50,29 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
         return Options.value(
                 OPTION,
                 "FILE",
-                "writes it as a page for browsers (.html), a picture (.svg, .png, .pdf), or text"
-                        + " for Mermaid (.mmd) or PlantUML (.puml)");
+                "exports the trace as a web page (.html), an image (.svg, .png,"
+                        + " .pdf), Mermaid (.mmd) or PlantUML (.puml)");
     }
 
     static OptionSpec pictureOption() {
         return Options.value(
                 PICTURE,
                 "N",
-                "saves the model's own picture of the N-th state instead (.svg, .png, .pdf)");
+                "with --save-as: exports the model's picture of state N (.svg, .png, .pdf)");
     }
 
     static OptionSpec historyOption() {
         return Options.flag(
                 HISTORY,
-                "saves what the clients have seen instead, over time (.svg, .png, .pdf, .mmd,"
-                        + " .puml)");
+                "with --save-as: exports a timeline of client calls and responses"
+                        + " (.svg, .png, .pdf, .mmd, .puml)");
     }
 
     static Optional<SaveAs> of(ParsedOptions options) {
         if (options.text(OPTION).isPresent() && options.has("--no-replay")) {
             throw Failure.refused(
-                            "a trace is saved as it is replayed: %s --no-replay".formatted(OPTION),
-                            "Leave --no-replay out.")
-                    .asException();
+                    "%s cannot be combined with --no-replay".formatted(OPTION),
+                    "Omit --no-replay.");
         }
         return options.text(OPTION).map(name -> of(name, options));
     }
@@ -81,8 +81,8 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
         var picture = options.number(PICTURE, Integer.MAX_VALUE);
         boolean history = options.has(HISTORY);
         if (history && picture.isPresent()) {
-            throw Failure.refused("a file shows one thing: %s %s".formatted(PICTURE, HISTORY))
-                    .asException();
+            throw Failure.refused(
+                    "%s cannot be combined with %s; specify only one".formatted(PICTURE, HISTORY));
         }
         var part = history ? Part.HISTORY : picture.isPresent() ? Part.PICTURE : Part.ALL;
         var formats = part.formats();
@@ -93,7 +93,7 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
         return new SaveAs(OutputFile.of(OPTION, name, options), part, picture);
     }
 
-    /// Writes it, and says where it is.
+    /// Writes the file, and returns a confirmation message.
     String write(ItfFile about, Trace trace, Instance instance) throws IOException {
         file.write(
                 switch (part) {
@@ -105,7 +105,7 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                                     .orElseThrow()
                                     .bytes(execution(about, trace, instance));
                 });
-        return "It is in " + file.path() + ".";
+        return "Saved to " + file.path() + ".";
     }
 
     private byte[] history(Trace trace, Instance instance) {
@@ -113,28 +113,22 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                 HistoryDiagram.of(trace.last(), instance)
                         .orElseThrow(() ->
                                 Failure.refused(
-                                                "the model keeps no history of its clients: model="
-                                                        + instance.model().name(),
-                                                "Keep a History in a Ghost; docs/language.md tells"
-                                                        + " how.")
-                                        .asException());
+                                        "no client history is recorded by the model "
+                                                + instance.model().name(),
+                                        "Record a History in a Ghost; see" + " docs/language.md."));
         return FileFormats.HISTORY.of(file.path()).orElseThrow().bytes(history);
     }
 
     private byte[] picture(int number, Trace trace, Instance instance) {
         if (number > trace.length()) {
             throw Failure.refused(
-                            "the trace has no such state: state=%d states=%d"
-                                    .formatted(number, trace.length()))
-                    .asException();
+                    "the trace has no state %d; choose a state from 1 to %d"
+                            .formatted(number, trace.length()));
         }
         if (!StatePictures.isDrawn(instance)) {
             throw Failure.refused(
-                            "the model has no picture of its states: model="
-                                    + instance.model().name(),
-                            "Write `record …(At<…> host) implements Picture`; docs/language.md"
-                                    + " tells how.")
-                    .asException();
+                    "no state picture is defined by the model " + instance.model().name(),
+                    "Add `record …(At<…> host) implements Picture`; see" + " docs/language.md.");
         }
         var state = trace.states().get(number - 1);
         var diagram = PictureDiagram.of(StatePictures.of(instance, List.of(state))).getFirst();

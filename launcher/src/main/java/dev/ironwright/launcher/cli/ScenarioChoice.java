@@ -18,17 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which scenario is meant: a built-in one, a file, or the beginning of a model.
+/// The scenario named on the command line: a built-in one, a file, or an empty scenario if the
+/// argument names a model.
 ///
-/// @param scenario as read
-/// @param model as a loader takes it
+/// @param model the name or path of the scenario's model
 record ScenarioChoice(Scenario scenario, String model) {
 
     private static final String ENDING = ".scenario";
 
-    /// A scenario that comes with the workbench.
-    ///
-    /// @param model the protocol beside which it lies
+    /// A scenario bundled with a built-in protocol.
     record BuiltIn(String model, String name, String text) {
 
         String title() {
@@ -71,12 +69,9 @@ record ScenarioChoice(Scenario scenario, String model) {
             case 0 -> beginning(spec).orElseThrow(() -> unknown(spec, all));
             default ->
                     throw Failure.refused(
-                                    "several scenarios have this name: wanted=" + spec,
-                                    "Say which: "
-                                            + named.stream()
-                                                    .map(BuiltIn::spec)
-                                                    .collect(joining(", ")))
-                            .asException();
+                            "several scenarios are named " + spec,
+                            "Specify one of: "
+                                    + named.stream().map(BuiltIn::spec).collect(joining(", ")));
         };
     }
 
@@ -85,9 +80,7 @@ record ScenarioChoice(Scenario scenario, String model) {
             return TextFile.read(path);
         } catch (UndecodableException e) {
             throw Failure.refused(
-                            "the scenario cannot be read: file=%s %s"
-                                    .formatted(path, e.getMessage()))
-                    .asException();
+                    "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }
     }
 
@@ -110,17 +103,18 @@ record ScenarioChoice(Scenario scenario, String model) {
         }
         var none =
                 new Scenario(
-                        spec, "The beginning", "", spec, Map.of(), Optional.empty(), List.of());
+                        spec, "Initial state", "", spec, Map.of(), Optional.empty(), List.of());
         return Optional.of(new ScenarioChoice(none, spec));
     }
 
-    private static FailureException unknown(String spec, List<BuiltIn> all) {
+    private static Failure unknown(String spec, List<BuiltIn> all) {
         var names = all.stream().flatMap(each -> Stream.of(each.name(), each.spec())).toList();
-        var message = "no such scenario: wanted=" + spec;
+        var message = "no such scenario: " + spec;
         return ClosestName.to(spec, names)
                 .map(near -> Failure.refused(message, "Did you mean " + near + "?"))
-                .orElseGet(() -> Failure.refused(message, "./ironwright scenario lists them."))
-                .asException();
+                .orElseGet(() ->
+                        Failure.refused(
+                                message, "Run ./ironwright scenario to list the scenarios."));
     }
 
     /// The model within the scenario's bounds, where no others are given.

@@ -20,26 +20,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// `scenario`: replays a named scenario, tells its story, and finds the shortest way on from it.
+/// The `scenario` command, which replays a scripted execution and can search from its last
+/// state.
 final class ScenarioCommand implements Command {
 
     private static final List<OptionSpec> OPTIONS =
             Options.list(
-                    Options.value("--goal", "NAME", "then goes the shortest way to this goal"),
-                    Options.value("--violation", "NAME", "goes on to where this claim is false"),
+                    Options.value("--goal", "NAME", "continues with a shortest trace to this goal"),
+                    Options.value(
+                            "--violation", "NAME", "continues to a state that violates this claim"),
                     Options.value(
                             "--until",
                             "CONDITION",
-                            "goes on to where this is true, such as",
+                            "continues until this condition holds, such as",
                             "'acceptor0.promised == 2 and learner0.learned != none'"),
                     Options.set(),
                     Options.network(),
                     Options.workers(),
-                    Options.value("--max-depth", "N", "goes on for less than N steps"),
+                    Options.value(
+                            "--max-depth", "N", "limits the continuation to fewer than N steps"),
                     Options.value("--max-states", "N", "stops after N distinct states"),
-                    Options.value("--max-time", "TIME", "stops after 500ms, 60s, 5m or 1h"),
+                    Options.value("--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
                     Options.format(),
-                    Options.scenario("writes it, and the way on, as a scenario"),
+                    Options.scenario("writes the scenario and its continuation to a file"),
                     OutputFile.forceOption(),
                     Options.value(
                             "--trace",
@@ -50,7 +53,8 @@ final class ScenarioCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Replays a named scenario and tells its story; without a name, lists them.",
+                        "Replays a scenario (a scripted execution), or lists the"
+                                + " built-in scenarios.",
                         OPTIONS,
                         List.of(
                                 "scenario",
@@ -62,7 +66,8 @@ final class ScenarioCommand implements Command {
                                 0,
                                 "0..1",
                                 Options.SCENARIO,
-                                "a built-in scenario, a .scenario file, or a model: its start"));
+                                "a built-in scenario, a .scenario file, or a model to"
+                                        + " start from its initial state"));
     }
 
     @Override
@@ -100,7 +105,7 @@ final class ScenarioCommand implements Command {
         return ExitCode.OK;
     }
 
-    /// How a run ended.
+    /// The result of replaying a scenario and of the optional search for a continuation.
     private record End(Ready ready, Replayed replayed, Optional<PathFinder.Way> way) {
 
         ExitCode exit() {
@@ -156,9 +161,8 @@ final class ScenarioCommand implements Command {
             }
             if (replayed.next().isPresent()) {
                 throw Failure.refused(
-                                "a way on is looked for once every question of the scenario is"
-                                        + " answered")
-                        .asException();
+                        "the scenario has open questions; answer them before"
+                                + " searching for a continuation");
             }
             var from = replayed.trace().orElseThrow().last();
             var plan = options.search().plan();
@@ -170,7 +174,7 @@ final class ScenarioCommand implements Command {
             }
             return new End(ready, replayed, Optional.of(way));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, ready.loaded().sources()).asException();
+            throw Failure.mistaken(e, ready.loaded().sources());
         }
     }
 }

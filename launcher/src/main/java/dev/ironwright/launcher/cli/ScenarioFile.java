@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Where an execution is kept as a scenario, if anywhere.
+/// Implements `--scenario`, which saves an execution as an editable scenario file.
 record ScenarioFile(Optional<OutputFile> output) {
 
     /// Reads `--scenario`. A folder that is not there is better known before a long search.
@@ -30,17 +30,20 @@ record ScenarioFile(Optional<OutputFile> output) {
         var file = output.get().path();
         var text = scenario.get().map(Scenario::text);
         if (text.isEmpty()) {
-            console.note("There is no scenario to write: file=%s is as it was.".formatted(file));
+            console.note("There is no scenario to write, so %s is unchanged.".formatted(file));
             return ExitCode.OK;
         }
         try {
             output.get().write(Seal.inRemark(text.get()));
         } catch (IOException e) {
-            console.note("The scenario could not be written: file=%s: %s".formatted(file, e));
+            console.note(
+                    "The scenario could not be written to %s: %s"
+                            .formatted(file, Failure.message(e)));
             return ExitCode.SYSTEM;
         }
         console.note(
-                "The scenario is in %s; ./ironwright scenario %s tells it.".formatted(file, file));
+                "The scenario is in %s; ./ironwright scenario %s replays it."
+                        .formatted(file, file));
         return ExitCode.OK;
     }
 
@@ -54,7 +57,7 @@ record ScenarioFile(Optional<OutputFile> output) {
                             scenario(
                                     ready,
                                     violated.trace(),
-                                    "How %s comes to be false".formatted(violated.property()),
+                                    "Counterexample to %s".formatted(violated.property()),
                                     found,
                                     new Assertion.Violates(violated.property())));
             case Verdict.Deadlock(var trace) ->
@@ -62,7 +65,7 @@ record ScenarioFile(Optional<OutputFile> output) {
                             scenario(
                                     ready,
                                     trace,
-                                    "How everything comes to a standstill",
+                                    "An execution that ends in deadlock",
                                     found,
                                     new Assertion.Stuck()));
             case Verdict.Failed _,

@@ -10,7 +10,7 @@ import dev.ironwright.launcher.cli.ScenarioChoice.BuiltIn;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The built-in scenarios by model.
+/// Formats the list of built-in scenarios, grouped by model, as text or JSON.
 record ScenarioList(List<BuiltIn> all) {
 
     List<String> lines(AnsiStyle style) {
@@ -26,7 +26,9 @@ record ScenarioList(List<BuiltIn> all) {
             lines.addAll(LineWrapper.fold(head, "", List.of(style.faint(each.title()))));
         }
         lines.add("");
-        lines.add("./ironwright scenario NAME tells one; so does a file that ends with .scenario.");
+        lines.add(
+                "Run ./ironwright scenario NAME to replay a built-in scenario or a .scenario"
+                        + " file.");
         return lines;
     }
 

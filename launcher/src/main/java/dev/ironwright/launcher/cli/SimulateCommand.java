@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// `simulate`: random walks, the same for the same seed.
+/// The `simulate` command, which checks claims along seeded, reproducible random walks.
 final class SimulateCommand implements Command {
 
     private static final int WALKS = 100;
@@ -32,20 +32,26 @@ final class SimulateCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Walks through a protocol at random. It finds what is not rare, and proves"
-                                + " nothing.",
+                        "Checks claims along random walks. Random simulation can miss"
+                                + " rare bugs.",
                         Options.list(
-                                Options.value("--seed", "N", "repeats the walks of this seed"),
-                                Options.value("--walks", "N", "how many (default: 100)"),
                                 Options.value(
-                                        "--max-depth", "N", "states of a walk (default: 100)"),
+                                        "--seed", "N", "random seed, to reproduce an earlier run"),
                                 Options.value(
-                                        "--max-time", "TIME", "stops after 500ms, 60s, 5m or 1h"),
+                                        "--walks", "N", "number of random walks (default: 100)"),
+                                Options.value(
+                                        "--max-depth",
+                                        "N",
+                                        "maximum number of states per walk (default: 100)"),
+                                Options.value(
+                                        "--max-time",
+                                        "TIME",
+                                        "time limit, such as 500ms, 60s, 5m or 1h"),
                                 Options.choice(
                                         "--guided",
                                         List.of("on", "off"),
-                                        "on: a walk goes where walks went least often;",
-                                        "off: every step is as likely as any other"),
+                                        "on: prefers the steps taken least often so far;",
+                                        "off: chooses steps uniformly at random"),
                                 Options.from(),
                                 Options.set(),
                                 Options.property(),

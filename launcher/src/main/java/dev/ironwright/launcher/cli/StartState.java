@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/// The start state of a search that goes on from a stored trace.
+/// A state of a saved trace, written `FILE[:N]`, from which a search starts.
 ///
-/// @param number its place in the trace, from 1; its last when empty
+/// @param number the 1-based state number; empty for the last state
 record StartState(String file, OptionalInt number) {
 
     private static final Pattern PLACE = Pattern.compile("(.+):(\\d{1,9})");
@@ -26,8 +26,8 @@ record StartState(String file, OptionalInt number) {
 
     static StartState parse(String text) {
         if (NO_PLACE.matcher(text).matches()) {
-            throw Failure.refused("the states of a trace are numbered from 1: state=" + text)
-                    .asException();
+            throw Failure.refused(
+                    "states are numbered from 1; correct the state number in " + text);
         }
         var match = PLACE.matcher(text);
         return match.matches()
@@ -40,32 +40,28 @@ record StartState(String file, OptionalInt number) {
         var answer = new Replay(instance).follow(stored().story());
         return switch (answer) {
             case Replay.Answer.Accepted(var trace) -> upTo(trace);
-            case Replay.Answer.NoSuchStart _ -> throw refused("it starts differently");
+            case Replay.Answer.NoSuchStart _ -> throw refused("the initial state differs");
             case Replay.Answer.Refused(var sofar, var _, var _) ->
-                    throw refused("it cannot take step " + TraceTree.number(sofar.length()));
+                    throw refused("the model cannot take step " + TraceTree.number(sofar.length()));
         };
     }
 
-    /// What the file says.
     ItfFile stored() {
         return ItfFile.read(TraceCommand.read(file));
     }
 
-    private FailureException refused(String why) {
+    private Failure refused(String why) {
         return Failure.refused(
-                        "the model does not accept the trace to begin from, since %s: file=%s"
-                                .formatted(why, file),
-                        "./ironwright trace " + file + " MODEL says why.")
-                .asException();
+                "cannot start from the trace, because %s: %s".formatted(why, file),
+                "Run ./ironwright trace " + file + " MODEL for details.");
     }
 
     private Trace upTo(Trace trace) {
         int wanted = number.orElse(trace.length());
         if (wanted < 1 || wanted > trace.length()) {
             throw Failure.refused(
-                            "the trace has no such state: state=%d states=%d file=%s"
-                                    .formatted(wanted, trace.length(), file))
-                    .asException();
+                    "the trace has no state %d; choose a state from 1 to %d of %s"
+                            .formatted(wanted, trace.length(), file));
         }
         return new Trace(trace.initial(), trace.transitions().subList(0, wanted - 1));
     }

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// `states`: a host as a state machine.
+/// The `states` command, which derives a host's state diagram from the explored state space.
 final class StatesCommand implements Command {
 
     private static final String SAVE_AS = "--save-as";
@@ -31,33 +31,34 @@ final class StatesCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Explores a protocol and shows a host as a state machine: the states that"
-                                + " it reaches, and which action leads from one to another.",
+                        "Shows a host's reachable states and transitions as a state machine.",
                         Options.list(
                                 Options.set(),
                                 Options.network(),
                                 Options.value(
                                         "--host",
                                         "NAME",
-                                        "a host such as server0, all hosts of a role, such as"
-                                                + " server, or the whole system",
+                                        "a host (server0), all hosts of a role"
+                                                + " (server), or system",
                                         "(default: the first role)"),
                                 Options.value(
                                         "--fields",
                                         "NAME,…",
-                                        "states that are equal in these fields are one",
+                                        "merges states that agree on these fields",
                                         "(default: fields that make a small graph)"),
                                 Options.value(
                                         SAVE_AS,
                                         "FILE",
-                                        "draws it (.svg, .png, .pdf), or writes text for Mermaid"
-                                                + " (.mmd) or PlantUML (.puml)"),
+                                        "exports the diagram as an image (.svg, .png,"
+                                                + " .pdf), Mermaid (.mmd) or PlantUML (.puml)"),
                                 OutputFile.forceOption(),
                                 Options.workers(),
-                                Options.value("--max-depth", "N", "stops after N levels"),
+                                Options.value("--max-depth", "N", "limits the search depth to N"),
                                 Options.value("--max-states", "N", "stops after N distinct states"),
                                 Options.value(
-                                        "--max-time", "TIME", "stops after 500ms, 60s, 5m or 1h"),
+                                        "--max-time",
+                                        "TIME",
+                                        "time limit, such as 500ms, 60s, 5m or 1h"),
                                 Options.format()),
                         List.of(
                                 "states two-phase-commit --host transactionManager",
@@ -88,7 +89,7 @@ final class StatesCommand implements Command {
             console.say(StatesJson.of(ready.spec(), machine, report).toString());
         } else {
             console.say(new StatesText(console.ink()).lines(machine, report));
-            target.ifPresent(file -> console.say("It is in " + file.path() + "."));
+            target.ifPresent(file -> console.say("Saved to " + file.path() + "."));
         }
         var end = ExitCode.of(report.verdict());
         return end == ExitCode.INTERRUPTED ? end : ExitCode.OK;
@@ -99,10 +100,10 @@ final class StatesCommand implements Command {
         var subject = options.text("--host").orElse(subjects.getFirst());
         if (!subjects.contains(subject) && subject.equals(Machines.SYSTEM)) {
             throw Failure.refused(
-                            "the system has too many states to look at each: most="
-                                    + Machines.MOST_OF_SYSTEM,
-                            "Set smaller bounds with --set, or look at one host.")
-                    .asException();
+                    "the system has too many states for a state diagram; the"
+                            + " limit is "
+                            + Machines.MOST_OF_SYSTEM,
+                    "Set smaller bounds with --set, or select one host with --host.");
         }
         if (!subjects.contains(subject)) {
             throw OptionException.noSuchValue(
@@ -128,10 +129,9 @@ final class StatesCommand implements Command {
             throws IOException {
         if (!machine.isReadable()) {
             throw Failure.refused(
-                            "nobody can read a graph of so many states: states=%d transitions=%d"
-                                    .formatted(machine.nodes().size(), machine.edges().size()),
-                            "Choose fewer fields with --fields.")
-                    .asException();
+                    "the diagram is too large to draw: %d states and %d transitions"
+                            .formatted(machine.nodes().size(), machine.edges().size()),
+                    "Choose fewer fields with --fields.");
         }
         var path =
                 report.verdict()

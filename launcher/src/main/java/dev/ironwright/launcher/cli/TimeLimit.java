@@ -33,11 +33,9 @@ final class TimeLimit {
         this(most, new Control());
     }
 
-    /// Loads a model.
-    ///
-    /// @throws FailureException when the time is over before
+    /// Loads a model, or throws a [Failure] if the time limit expires first.
     <T> T load(Supplier<T> work) {
-        return wait("loading", work).orElseThrow(() -> new Failure.Late().asException());
+        return wait("loading", work).orElseThrow(() -> Failure.timedOut());
     }
 
     Duration elapsed() {
@@ -50,8 +48,8 @@ final class TimeLimit {
         return left.toMillis() < 1 ? Duration.ofMillis(1) : left;
     }
 
-    /// Does what cannot be stopped, such as compiling, in a thread of its own. That is left behind when
-    /// the time is over or somebody interrupts: then there is no result.
+    /// Runs uninterruptible work, such as compiling, on a daemon thread. On timeout or
+    /// cancellation, abandons the thread and returns empty.
     <T> Optional<T> wait(String name, Supplier<T> work) {
         var task = new FutureTask<>(work::get);
         Thread.ofPlatform().daemon().name(name).start(task);
@@ -61,7 +59,7 @@ final class TimeLimit {
                         Uninterruptibles.getUninterruptibly(
                                 task, LOOK_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
-                // Looks whether it may go on.
+                // Check the limits again.
             } catch (ExecutionException e) {
                 var cause = Objects.requireNonNull(e.getCause());
                 Throwables.throwIfUnchecked(cause);

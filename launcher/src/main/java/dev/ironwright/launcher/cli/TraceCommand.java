@@ -20,18 +20,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `trace`: prints a stored trace, and asks a model whether it can do that.
+/// The `trace` command, which prints a saved trace and replays it against a model.
 final class TraceCommand implements Command {
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Prints a stored trace and replays it against a model, which accepts every"
-                                + " step or says why it does not.",
+                        "Prints a saved trace and checks that the model allows each"
+                                + " of its steps.",
                         Options.list(
                                 Options.set(),
                                 Options.network(),
-                                Options.flag("--no-replay", "prints it and asks no model"),
+                                Options.flag(
+                                        "--no-replay",
+                                        "prints the trace without checking it against a model"),
                                 SaveAs.option(),
                                 SaveAs.pictureOption(),
                                 SaveAs.historyOption(),
@@ -47,7 +49,10 @@ final class TraceCommand implements Command {
                                 0, "1", "FILE.itf.json", "a trace that check --trace wrote"))
                 .addPositional(
                         Options.parameter(
-                                1, "0..1", Options.MODEL, "another model than the one it names"));
+                                1,
+                                "0..1",
+                                Options.MODEL,
+                                "the model (default: the one named in the trace)"));
     }
 
     @Override
@@ -65,7 +70,7 @@ final class TraceCommand implements Command {
             return ExitCode.OK;
         }
         if (spec.isEmpty()) {
-            console.say("Not replayed: the file names no model. Name one behind it.");
+            console.say("Not replayed: the file names no model. Specify one after the file name.");
             return target.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
         }
         return replay(choice(spec.get(), file, options), file, target, console);
@@ -77,23 +82,19 @@ final class TraceCommand implements Command {
             return TextFile.read(Path.of(path));
         } catch (NoSuchFileException _) {
             throw Failure.refused(
-                            "no such file: file=" + path,
-                            "./ironwright check MODEL --trace FILE.itf.json writes one.")
-                    .asException();
+                    "no such file: " + path,
+                    "Create a trace with ./ironwright check MODEL --trace" + " FILE.itf.json.");
         } catch (IOException e) {
-            throw Failure.refused(
-                            "the file cannot be read: file=%s why=%s"
-                                    .formatted(path, e.getMessage()))
-                    .asException();
+            throw Failure.refused("cannot read %s: %s".formatted(path, e.getMessage()));
         }
     }
 
-    /// What comes after the last state, for ever.
+    /// Describes the cycle of a lasso-shaped trace.
     private static String loop(int place, TraceTree story) {
         var first = place == 0 ? story.initial() : story.later().get(place - 1).after();
         var last = story.later().isEmpty() ? story.initial() : story.later().getLast().after();
         boolean same = last.equals(first) && place < story.length() - 1;
-        return "It goes round for ever: %s state %d%s."
+        return "The trace loops forever: %s state %d%s."
                 .formatted(
                         same ? "the last state is" : "after the last state comes",
                         place + 1,

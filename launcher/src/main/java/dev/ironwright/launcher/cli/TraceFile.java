@@ -8,13 +8,13 @@ import dev.ironwright.launcher.console.Console;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Where a counterexample goes.
+/// The destination of a counterexample, as specified by `--trace`.
 sealed interface TraceFile {
 
-    /// Nowhere.
+    /// The trace is not saved, because `--trace` was not given.
     record None() implements TraceFile {}
 
-    /// To standard output, which is then for the trace alone.
+    /// The trace is written to standard output, and all other text to standard error.
     record StandardOutput() implements TraceFile {}
 
     record At(OutputFile file) implements TraceFile {}
@@ -43,25 +43,22 @@ sealed interface TraceFile {
         return this instanceof StandardOutput;
     }
 
-    /// Standard output is not for two things.
+    /// Rejects `--trace -` if the output format also needs standard output.
     default void refuseBesideJson(Format format) {
         if (isStandardOutput() && format.isReport()) {
             throw Failure.refused(
-                            "standard output holds one thing: --trace=- beside a report",
-                            "Write the trace to a file.")
-                    .asException();
+                    "--trace - and the CI report cannot both use standard output",
+                    "Write the trace to a file.");
         }
         if (isStandardOutput() && format == Format.JSON) {
             throw Failure.refused(
-                            "standard output holds one thing: --format=json --trace=-",
-                            "The JSON object has the same trace as \"trace\".")
-                    .asException();
+                    "--trace - and --format json cannot both use standard output",
+                    "Omit --trace: the JSON result includes the trace under"
+                            + " the key \"trace\".");
         }
     }
 
-    /// What became of a trace.
-    ///
-    /// @param note what to say of it
+    /// The result of writing a trace: an exit code and an optional message for the user.
     record Written(ExitCode exit, Optional<String> note) {}
 
     /// Writes it, when there is one.
@@ -74,9 +71,7 @@ sealed interface TraceFile {
                 yield new Written(ExitCode.OK, Optional.empty());
             }
             case At(var file) when trace.isEmpty() ->
-                    fine(
-                            "There is no trace to write: file=%s is as it was."
-                                    .formatted(file.path()));
+                    fine("There is no trace to write, so %s is unchanged.".formatted(file.path()));
             case At(var file) -> write(file, trace.get());
         };
     }
@@ -88,7 +83,8 @@ sealed interface TraceFile {
             return fine(
                     "The trace is in %s; ./ironwright trace %s replays it.".formatted(path, path));
         } catch (IOException e) {
-            var note = "The trace could not be written: file=%s: %s".formatted(path, e);
+            var note =
+                    "The trace could not be written to %s: %s".formatted(path, Failure.message(e));
             return new Written(ExitCode.SYSTEM, Optional.of(note));
         }
     }

@@ -9,17 +9,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import java.util.Collection;
 import java.util.stream.Stream;
 
-/// Explains what is wrong with a command line, and suggests what may have been meant.
+/// Builds the errors for unknown commands and options, with spelling suggestions.
 final class UsageErrors {
 
     private UsageErrors() {}
 
-    /// There is no such command.
     static Failure unknown(String name) {
-        var message = "no such command: command=%s available=%s".formatted(name, Commands.names());
+        var message =
+                "no such command: %s; choose from %s"
+                        .formatted(name, String.join(", ", Commands.names()));
         if (name.startsWith("-")) {
             return Failure.refused(
-                    "a command comes before its options: found=" + name,
+                    "expected a command before the option " + name,
                     "Try ./ironwright check MODEL " + name + ", or ./ironwright --help.");
         }
         if (isModel(name)) {
@@ -30,7 +31,10 @@ final class UsageErrors {
         }
         return ClosestName.to(name, Commands.names())
                 .map(near -> Failure.refused(message, "Did you mean ./ironwright " + near + "?"))
-                .orElseGet(() -> Failure.refused(message, "./ironwright --help explains them."));
+                .orElseGet(() ->
+                        Failure.refused(
+                                message,
+                                "Run ./ironwright --help for a description of each command."));
     }
 
     private static boolean isModel(String name) {
@@ -52,9 +56,7 @@ final class UsageErrors {
             return word.startsWith("-")
                     ? noSuchOption(command, word, optionsOf(thrown))
                     : Failure.refused(
-                            "one thing at a time: command=%s unexpected=%s"
-                                    .formatted(command, word),
-                            help);
+                            "too many arguments for %s: %s".formatted(command, word), help);
         }
         return Failure.refused(String.valueOf(thrown.getMessage()), help);
     }
@@ -62,7 +64,7 @@ final class UsageErrors {
     private static Failure noSuchOption(String command, String word, Collection<String> options) {
         var name = word.replaceFirst("=.*", "");
         return Failure.refused(
-                "no such option: command=%s option=%s".formatted(command, name),
+                "the %s command has no option %s".formatted(command, name),
                 ClosestName.to(name, options)
                         .map(near -> "Did you mean " + near + "?")
                         .orElse("./ironwright " + command + " --help explains the options."));

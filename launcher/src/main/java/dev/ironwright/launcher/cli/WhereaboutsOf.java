@@ -7,7 +7,8 @@ import dev.ironwright.launcher.json.WhereaboutsJson;
 import dev.ironwright.launcher.text.WhereaboutsText;
 import dev.ironwright.protocols.Chain;
 
-/// `liveness --at`: in which links of chains the states of a stored trace are.
+/// Implements `liveness --at`, which shows a saved trace's progress along liveness proof
+/// chains.
 record WhereaboutsOf(ParsedOptions given, Console console) {
 
     ExitCode tell() {
@@ -32,9 +33,8 @@ record WhereaboutsOf(ParsedOptions given, Console console) {
     private static void refuseWithoutChain(Ready ready) {
         if (ready.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
             throw Failure.refused(
-                            "the model claims no chain within these bounds: model=" + ready.spec(),
-                            "Choose bounds with which a Chain is asked, such as --set fair=true.")
-                    .asException();
+                    "no liveness proof chain is enabled with these bounds in " + ready.spec(),
+                    "Add a Chain claim, or enable one with a bound such as" + " --set fair=true.");
         }
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `window`: opens the window, where there is a display. No other command loads its libraries.
+/// The `window` command, which opens the graphical workbench. No other command loads JavaFX.
 final class WindowCommand implements Command {
 
     private static final String HUNT = "--hunt";
@@ -20,11 +20,12 @@ final class WindowCommand implements Command {
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Opens the window; so does ./ironwright alone.",
+                        "Opens the workbench window. This is the default command.",
                         Options.list(
                                 Options.flag(
                                         HUNT,
-                                        "no search shows a way: the bug is to be found by hand")),
+                                        "exercise mode: hides counterexamples, so you"
+                                                + " find the bug yourself")),
                         List.of(
                                 "window",
                                 "window MyProtocol.java",
@@ -41,7 +42,7 @@ final class WindowCommand implements Command {
                                 1,
                                 "0..1",
                                 "DIR",
-                                "the logs of running hosts, to follow through it"));
+                                "a folder of host logs to replay against the model"));
     }
 
     @Override
@@ -97,7 +98,7 @@ final class WindowCommand implements Command {
     private static String withoutDisplay(ProcessEnvironment around) {
         return around.environment().getOrDefault("WAYLAND_DISPLAY", "").isEmpty()
                 ? "There is no display to open the window on: DISPLAY is not set."
-                : "There is no X11 display to open the window on, and Wayland alone does not do:"
+                : "The window requires an X11 display, but only Wayland is available:"
                         + " install Xwayland and set DISPLAY, such as DISPLAY=:0.";
     }
 
@@ -105,11 +106,11 @@ final class WindowCommand implements Command {
     static String withoutToolkit(String reason) {
         var said = "The window cannot be opened: " + reason.replaceAll("\\.+$", "") + ". ";
         if (reason.contains("DISPLAY")) {
-            return said + "Set DISPLAY to a running X server that lets you in, such as DISPLAY=:0.";
+            return said + "Set DISPLAY to an X server that you can access, such as DISPLAY=:0.";
         }
         return said
-                + "On Linux it needs GTK 3: install libgtk-3-0 (Debian, Ubuntu) or gtk3 (Fedora,"
-                + " Arch).";
+                + "On Linux, the window requires GTK 3: install libgtk-3-0 (Debian,"
+                + " Ubuntu) or gtk3 (Fedora, Arch).";
     }
 
     private static ExitCode unopened(String why, Console console) {
@@ -117,12 +118,12 @@ final class WindowCommand implements Command {
         console.note(
                 List.of(
                         "These commands need no window:",
-                        "  ./ironwright list                     the built-in protocols",
-                        "  ./ironwright check two-phase-commit   explores one",
-                        "  ./ironwright simulate paxos           walks through one at random",
+                        "  ./ironwright list                     lists the built-in protocols",
+                        "  ./ironwright check two-phase-commit   checks a protocol",
+                        "  ./ironwright simulate paxos           runs random simulations",
                         "  ./ironwright trace bug.itf.json       prints and replays a stored trace",
                         "  ./ironwright generate lock --out DIR  generates an implementation",
-                        "  ./ironwright --help                   the rest"));
+                        "  ./ironwright --help                   lists all commands"));
         return ExitCode.SYSTEM;
     }
 }

@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The completion script of zsh, which cannot read all of what picocli writes for bash.
-///
-/// @param commands by name
+/// Generates the completion script for zsh, which cannot run picocli's bash script.
 record Zsh(Map<String, CommandSpec> commands) {
 
     private static final List<String> END =

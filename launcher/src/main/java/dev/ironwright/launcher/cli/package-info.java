@@ -1,6 +1,5 @@
-/// The commands: what each accepts, what it does, and what the process ends with.
-///
-/// Start at [Commands]. Only the command in use is built, because a check should begin at once.
+/// The subcommands, their options and their exit codes. [Commands] dispatches to them, and
+/// constructs only the requested command to keep start-up fast.
 @NullMarked
 package dev.ironwright.launcher.cli;
 

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.report.text.Plain;
 import java.io.PrintStream;
 import java.util.List;
 
-/// The streams of one run. Results go to `out`; progress, warnings and logs to `err`.
+/// A command's output streams. Results go to `out`; progress, warnings and logs go to `err`.
 public record Console(PrintStream out, PrintStream err, ProcessEnvironment around) {
 
     /// The colours for standard output.
@@ -25,7 +25,7 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment aroun
         return around.ink(ERR);
     }
 
-    /// Where standard output is for something else: the result goes to `err` too.
+    /// Returns a console that prints results to `err`, leaving standard output free for data.
     public Console aside() {
         return new Console(err, err, around);
     }

@@ -8,11 +8,12 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Ctrl-C and SIGTERM: the first one asks the work to stop and say what it found. One that comes
-/// before there is such work, or after it was asked, ends the process.
+/// Handles Ctrl-C and SIGTERM. The first signal cancels the running operation, which reports
+/// its partial result. A second signal, or one that precedes the operation, terminates the
+/// process.
 public final class Interruption {
 
-    /// What a process ends with after an interrupt, as shells have it.
+    /// The conventional exit code after SIGINT.
     private static final int INTERRUPTED = 130;
 
     /// The property of a process whose parent passes interrupts on.
@@ -32,12 +33,10 @@ public final class Interruption {
         this.halt = halt;
     }
 
-    /// Listens from now on.
+    /// Installs the signal handlers, if the JVM supports them.
     ///
-    /// Where the JVM has no signals, an interrupt ends the process as before.
-    ///
-    /// @param farewell says that there is no result, and whether the process ends then; it does not
-    ///     where a result is just being told
+    /// @param farewell reports the interruption; returns false if the process must first finish
+    ///   printing a result
     public static void listen(BooleanSupplier farewell) {
         PROCESS.say(farewell);
         for (var name : List.of("INT", "TERM")) {
@@ -45,7 +44,7 @@ public final class Interruption {
                 boolean told = name.equals("INT") && Boolean.getBoolean(FROM_PARENT);
                 handle(name, new Handler(told ? new Interruption(() -> {}) : PROCESS));
             } catch (ReflectiveOperationException | IllegalArgumentException _) {
-                // This JVM keeps its signals to itself.
+                // This JVM does not support signal handlers.
             }
         }
     }
@@ -61,7 +60,7 @@ public final class Interruption {
         PROCESS.pass(interrupt);
     }
 
-    /// The work is over and told. Waits while an interrupt is ending the process.
+    /// Marks the command as finished. Blocks if a signal is already terminating the process.
     public static void over() {
         PROCESS.end();
     }
@@ -88,7 +87,7 @@ public final class Interruption {
         farewell = () -> false;
     }
 
-    /// The third does not even wait for what the second has to say.
+    /// A third signal halts the process without waiting for any output.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     void interrupt() {
         int count = ++signals;

@@ -8,19 +8,18 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/// What a run finds around it: the environment, and which of its streams a person watches.
+/// The process's environment variables, terminals and display.
 ///
-/// @param display whether a window can be opened
+/// @param watched the streams that are connected to a terminal
 public record ProcessEnvironment(
         Map<String, String> environment, Set<Stream> watched, Display display) {
 
-    /// Where windows go.
+    /// Whether a graphical display is available.
     public enum Display {
         THERE,
         MISSING;
 
-        /// Only Linux can be asked without loading a toolkit, which draws through X11; elsewhere
-        /// there is one.
+        /// Checks for X11 on Linux, and assumes a display on other systems.
         static Display of(Map<String, String> environment, String system, String platform) {
             var set = !environment.getOrDefault("DISPLAY", "").isEmpty();
             var there = set || !system.startsWith("Linux") || platform.equals("Headless");
@@ -28,7 +27,7 @@ public record ProcessEnvironment(
         }
     }
 
-    /// A stream that may end at a terminal.
+    /// Standard output or standard error.
     public enum Stream {
         OUT(1),
         ERR(2);
@@ -84,7 +83,7 @@ public record ProcessEnvironment(
         return console != null && console.isTerminal();
     }
 
-    /// True when a person watches this stream.
+    /// Returns whether the stream is connected to a terminal.
     public boolean watches(Stream stream) {
         return watched.contains(stream);
     }
@@ -94,7 +93,7 @@ public record ProcessEnvironment(
         return "dumb".equals(environment.get("TERM"));
     }
 
-    /// True when the stack trace of a fault of ours is wanted.
+    /// Returns whether to print stack traces for internal errors.
     public boolean debugs() {
         return !environment.getOrDefault("IRONWRIGHT_DEBUG", "").isEmpty();
     }

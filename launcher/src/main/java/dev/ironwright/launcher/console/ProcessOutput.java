@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.regex.Pattern;
 
-/// A stream of the process, whose reader may leave: `| head` has read all that it wanted.
+/// An output stream that ignores a closed pipe, as when the output is piped to `head`.
 public final class ProcessOutput extends OutputStream {
 
     /// Windows says that the pipe is being closed, other systems that it is broken.

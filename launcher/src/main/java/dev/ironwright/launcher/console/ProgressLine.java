@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Says on standard error how work is going: in place on a terminal, else in a line now and then.
+/// Shows progress on standard error, updated in place on a terminal and otherwise printed every
+/// five seconds.
 public final class ProgressLine {
 
     private static final Duration IN_PLACE = Duration.ofMillis(100);
@@ -22,7 +23,6 @@ public final class ProgressLine {
     private long spoken;
     private boolean shown;
 
-    /// @param nanoTime the clock
     public ProgressLine(Console console, LongSupplier nanoTime) {
         this.console = console;
         this.inPlace =
@@ -32,7 +32,7 @@ public final class ProgressLine {
         this.spoken = nanoTime.getAsLong();
     }
 
-    /// Says this, unless something was said just now.
+    /// Shows the line, unless the previous update was too recent.
     public synchronized void say(Supplier<String> line) {
         var now = nanoTime.getAsLong();
         var pause = inPlace ? IN_PLACE : IN_LINES;
@@ -49,7 +49,7 @@ public final class ProgressLine {
         }
     }
 
-    /// Removes what stands in place.
+    /// Erases the progress line.
     public synchronized void done() {
         if (shown) {
             console.err().print(CLEAR_LINE);

@@ -1,4 +1,4 @@
-/// Where text goes: the two streams, colours, line widths, numbers in words, and Ctrl-C.
+/// Terminal support: output streams, colour detection, the progress line and Ctrl-C handling.
 @NullMarked
 package dev.ironwright.launcher.console;
 

@@ -13,9 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/// Grades many submissions, several at a time.
-///
-/// @param atOnce how many at a time
+/// Grades student submissions in parallel, `atOnce` at a time.
 public record Batch(Lab lab, Grader grader, int atOnce) {
 
     /// Grades each folder or file.

@@ -23,30 +23,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks which seeded bugs the claims of a submission notice. Claims that are false of a
-/// right model notice
-/// nothing: they would say the same of any.
-///
-/// @param plan how to search, but for what a level limits
+/// Grades a student's claims by the number of seeded bugs that they detect. Claims that fail on
+/// a correct protocol earn no points.
 record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
 
     Outcome outcome(Level level, Task.Claims task, Loaded handedIn) {
         int bugs = task.bugs().size();
         if (own(handedIn).isEmpty()) {
-            return Outcome.of(0, bugs, "There is no claim in it.", "", List.of());
+            return Outcome.of(0, bugs, "The submission declares no claims.", "", List.of());
         }
         var right = new ArrayList<>(List.of(handedIn));
         task.right().forEach(name -> right.add(changed(name)));
         for (var model : right) {
             var found = found(level, model);
-            // A search that was cut has not shown that they are true.
+            // An incomplete search does not show that the claims hold.
             if (!(found.report().verdict() instanceof Verdict.Holds)) {
                 var told = new Feedback(found, model.sources());
                 var shown = level.hidden() ? told.hidden(level) : told.shown(level);
                 return Outcome.of(
                         0,
                         bugs,
-                        "Of a right protocol it says: " + shown.message(),
+                        "The claims must hold for a correct protocol, but the result is: "
+                                + shown.message(),
                         shown.hint(),
                         shown.detail());
             }
@@ -71,12 +69,12 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
         return Outcome.of(
                 noticed,
                 bugs.size(),
-                "%d of %d bugs are noticed.".formatted(noticed, bugs.size()),
+                "The claims detect %d of %d bugs.".formatted(noticed, bugs.size()),
                 level.hint(missed),
                 level.hidden() || missed.isEmpty() ? List.of() : detail);
     }
 
-    /// A standstill is no claim of the submission.
+    /// Deadlock detection is off, because only the submitted claims may earn points.
     private LivenessReport found(Level level, Loaded model) {
         return new ModelCheck(within(level, model), level.limited(plan).withDeadlock(false))
                 .run(new Control(), Progress.Listener.SILENT);
@@ -101,9 +99,7 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 .toList();
     }
 
-    /// The course's files with a change, and the submission beside them: what it says changes
-    /// nothing of where
-    /// the change belongs.
+    /// Applies a seeded bug to the course's files only, and compiles them with the submission.
     private Loaded changed(String name) {
         var all = lab.sources(submission.files());
         var course = all.stream().filter(file -> !lab.files().contains(file.name())).toList();
@@ -119,7 +115,7 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                             .toList());
         } catch (LoadException e) {
             throw new LabException(
-                    "the seeded bug %s does not fit: %s".formatted(name, e.getMessage()));
+                    "cannot apply the seeded bug %s: %s".formatted(name, e.getMessage()));
         }
     }
 
@@ -140,6 +136,6 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 throw new LabException("a seeded bug cannot be read: " + e.getMessage());
             }
         }
-        throw new LabException("the lab has no such seeded bug: missing=hidden/" + file);
+        throw new LabException("a seeded bug listed in lab.json is missing; add hidden/" + file);
     }
 }

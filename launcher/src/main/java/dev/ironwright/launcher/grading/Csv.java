@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.stream.Stream;
 
-/// Values separated by commas: RFC 4180.
+/// Formats CSV rows as specified by RFC 4180.
 public final class Csv {
 
     private Csv() {}
 
-    /// A row with its end.
+    /// Returns a row, including its line terminator.
     public static String row(String... cells) {
         return row(Stream.of(cells));
     }

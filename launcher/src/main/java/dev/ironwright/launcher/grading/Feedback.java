@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a student gets to read of a check.
+/// Turns the result of a check into feedback for a student.
 record Feedback(LivenessReport found, Sources sources) {
 
-    /// All: the counterexample, or how far the protocol comes.
+    /// Returns full feedback, with the counterexample or the reason why a goal is unreachable.
     Outcome shown(Level level) {
         var report = found.report();
         var verdict = report.verdict();
@@ -31,18 +31,19 @@ record Feedback(LivenessReport found, Sources sources) {
         return new Outcome(verdict.label(), sentence, hint(level), detail);
     }
 
-    /// The names of claims alone.
+    /// Returns feedback that reveals only the names of the failed claims.
     Outcome hidden(Level level) {
         var names = String.join(", ", names());
         var sentence =
                 switch (found.report().verdict()) {
                     case Verdict.Holds _ -> "Holds.";
-                    case Verdict.HoldsWithin _ -> "The search did not end within its limits.";
+                    case Verdict.HoldsWithin _ ->
+                            "The search reached a limit before it was complete.";
                     case Verdict.Violated _ -> "Violated: " + names + ".";
                     case Verdict.NotLive _, Verdict.BrokenLink _ -> "Not live: " + names + ".";
                     case Verdict.Deadlock _ -> "Deadlock.";
                     case Verdict.Unreached _ -> "Not reached: " + names + ".";
-                    case Verdict.Failed _ -> "A step or a claim fails while it runs.";
+                    case Verdict.Failed _ -> "An action or claim failed at run time.";
                 };
         return new Outcome(found.report().verdict().label(), sentence, hint(level), List.of());
     }

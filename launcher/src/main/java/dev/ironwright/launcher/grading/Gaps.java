@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Makes the gaps that students fill in from solutions with marks.
+/// Turns a reference solution into an exercise by replacing marked code with numbered gaps.
 ///
 /// ```java
 /// // gap: When may a host do this?
@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /// // end
 /// ```
 ///
-/// becomes `// Gap 1. When may a host do this?` and `return skip("gap 1 is open");`. Where a method has no outcome,
-/// the last mark says what stands in the gap: `// end: return Optional.empty();`. Gaps are numbered through all
-/// files.
+/// becomes `// Gap 1. When may a host do this?` and `return skip("gap 1 is open");`. The end
+/// marker can specify another placeholder: `// end: return Optional.empty();`. Numbering
+/// continues across files.
 final class Gaps {
 
     private static final Pattern BEGIN = Pattern.compile("(\\s*)//\\s*gap:\\s*(.*)");
@@ -75,11 +75,10 @@ final class Gaps {
 
     private static LabException alone(SourceFile file, int line) {
         return new LabException(
-                "a gap begins with `// gap: what to do` and ends with `// end`: %s:%d has no end"
+                "the gap at %s:%d has no end marker; close it with `// end`"
                         .formatted(file.name(), line + 1));
     }
 
-    /// The files with their gaps.
     List<SourceFile> cut(List<SourceFile> files) {
         return files.stream().map(this::cut).toList();
     }

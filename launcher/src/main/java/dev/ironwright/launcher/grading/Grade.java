@@ -4,10 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What a submission gets.
-///
-/// @param submission its name
-/// @param outcomes one for each level of the lab
+/// The grade of a student's submission, with one outcome for each level of the lab.
 public record Grade(Lab lab, String submission, List<Outcome> outcomes, Duration time) {
 
     public Grade {

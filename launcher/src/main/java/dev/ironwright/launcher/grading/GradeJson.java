@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 
 import java.util.List;
 
-/// Grades as JSON: our own object, and the one that Gradescope reads.
+/// Formats grades as JSON, in Ironwright's format or in Gradescope's.
 public final class GradeJson {
 
     private static final String POINTS = "points";
@@ -15,7 +15,6 @@ public final class GradeJson {
 
     private GradeJson() {}
 
-    /// The grade of one submission.
     public static JsonObject of(Grade grade) {
         var json = new JsonObject();
         json.addProperty("submission", grade.submission());
@@ -30,7 +29,6 @@ public final class GradeJson {
         return json;
     }
 
-    /// The grades of many.
     public static JsonObject of(Lab lab, List<Grade> grades) {
         var json = new JsonObject();
         json.addProperty("title", lab.title());
@@ -62,7 +60,7 @@ public final class GradeJson {
         return json;
     }
 
-    /// What an autograder of Gradescope leaves as `results.json`.
+    /// Returns the contents of a Gradescope autograder's `results.json`.
     public static JsonObject gradescope(Grade grade) {
         var tests = new JsonArray();
         for (int i = 0; i < grade.outcomes().size(); i++) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The grades of a class: as text, for a spreadsheet, and as a test report.
+/// Formats the grades of all students as text, CSV or JUnit XML.
 public record GradeTable(Lab lab, List<Grade> grades) {
 
     public GradeTable {

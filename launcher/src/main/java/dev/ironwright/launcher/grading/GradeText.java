@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/// A grade as a student reads it: what is wrong with the first level that fails, then the points.
+/// Formats a grade for the student: details of the first failure, then the points per level.
 public record GradeText(Grade grade, AnsiStyle ink) {
 
     private static final String INDENT = " ".repeat(14);

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The course's files as they were handed out, and the same with a submission between them.
+/// A lab's model compiled twice: as handed out, and with the student's files substituted.
 ///
-/// @param broken the [SubmissionRules] that the submission breaks, in a sentence each
+/// @param broken one message for each violation of the [SubmissionRules]
 record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broken) {
 
     GradedModel {
@@ -38,7 +38,7 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
         try {
             return Loader.compile(sources);
         } catch (LoadException | MistakeException e) {
-            throw new LabException("the handout is no model: " + e.getMessage());
+            throw new LabException("the handout is not a valid model: " + e.getMessage());
         }
     }
 

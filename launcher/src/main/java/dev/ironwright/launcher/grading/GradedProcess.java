@@ -12,20 +12,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Where the process of one submission begins: it reads a [GradingRequest] and answers with a line for each
-/// level. When whoever started it ends, it ends.
+/// The entry point of the child JVM that grades one submission. It reads a [GradingRequest],
+/// prints one line of JSON per level, and exits if its parent does.
 public final class GradedProcess {
 
     private static final Duration STEP = Duration.ofSeconds(5);
 
-    /// With more states than this, interchangeable hosts are worth a second search.
+    /// The number of states above which the search restarts with symmetry reduction.
     private static final long MANY = 50_000;
 
     private GradedProcess() {}
 
     public static void main(String[] args) throws IOException {
         var answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        // What a submission might print is no answer.
+        // Keep the submission's output out of the results.
         System.setOut(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

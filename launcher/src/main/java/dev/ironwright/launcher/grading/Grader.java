@@ -5,6 +5,8 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonParseException;
 
+import dev.ironwright.protocols.internal.JavaCommand;
+
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +21,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 
-/// Grades submissions, each in a process of its own that is ended when its time is over.
+/// Grades each submission in a separate JVM, which is killed if it exceeds the time limit.
 public final class Grader {
 
-    /// What a JVM ends with where it is told to end then.
+    /// The exit code caused by `-XX:+ExitOnOutOfMemoryError`.
     private static final int MEMORY_FULL = 3;
 
     private final Lab lab;
@@ -31,11 +33,7 @@ public final class Grader {
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
-    /// What a submission may take.
-    ///
-    /// @param time in all
-    /// @param memory in bytes
-    /// @param workers threads that search
+    /// The total time, memory in bytes, and search threads allowed for grading one submission.
     public record Limits(Duration time, long memory, int workers) {}
 
     public Grader(Lab lab, Limits limits, Sandbox sandbox) {
@@ -44,7 +42,7 @@ public final class Grader {
         this.sandbox = sandbox;
     }
 
-    /// Ends what runs, and begins nothing more. For all threads.
+    /// Kills the running graders and starts no more. Thread-safe.
     public void stop() {
         stopped = true;
         running.forEach(Grader::end);
@@ -61,7 +59,7 @@ public final class Grader {
         long start = System.nanoTime();
         var outcomes = new ArrayList<Outcome>();
         if (stopped) {
-            outcomes.add(Outcome.of(Outcome.ENDED, "It was not begun."));
+            outcomes.add(Outcome.of(Outcome.ENDED, "Grading was cancelled before it started."));
         } else if (submission.files().isEmpty()) {
             outcomes.add(Outcome.incomplete(submission.problems().values()));
         } else {
@@ -115,20 +113,21 @@ public final class Grader {
             }
             return outcomes;
         } catch (ExecutionException e) {
-            throw new IOException("the answers of a process cannot be read", e.getCause());
+            throw new IOException("cannot read the results of the grading process", e.getCause());
         }
     }
 
     private String late() {
-        return "The time of the submission was over: --max-time=%ds."
+        return "The submission exceeded the time limit of %d s (--max-time)."
                 .formatted(limits.time().toSeconds());
     }
 
     private static String ended(Process process) {
         int exit = process.exitValue();
         return exit == MEMORY_FULL
-                ? "The memory of the submission was full."
-                : "The process of the submission ended before its result: exit=%d.".formatted(exit);
+                ? "The submission exceeded the memory limit (--memory)."
+                : "The grading process exited with status %d before reporting a result."
+                        .formatted(exit);
     }
 
     /// Leaves the input open: when this process ends, it closes, and so the other one ends.
@@ -158,7 +157,7 @@ public final class Grader {
         } catch (TimeoutException _) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a process ends without a result", e);
+            throw new IllegalStateException("cannot wait for the grading process", e);
         }
     }
 
@@ -175,24 +174,20 @@ public final class Grader {
     }
 
     private List<String> command(Path folder) {
-        var words = new ArrayList<String>();
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.add("-Xmx" + limits.memory());
-        words.add("-XX:+UseSerialGC");
-        // The slower compiler of the JVM pays off only after many seconds.
-        words.add("-XX:TieredStopAtLevel=1");
-        words.add("-XX:+ExitOnOutOfMemoryError");
-        // Else a process that is ended leaves a file in the system's temporary folder.
-        words.add("-XX:-UsePerfData");
-        words.add("--enable-native-access=ALL-UNNAMED");
-        // Else a start takes twice as long. Whether the cache fits is no answer.
-        words.addAll(startUpCache());
-        words.add("-Xlog:disable");
-        words.add("-Djava.io.tmpdir=" + folder);
-        words.add("-cp");
-        words.add(System.getProperty("java.class.path"));
-        words.add(GradedProcess.class.getName());
-        return words;
+        // The ahead-of-time cache halves the start-up time.
+        var options = new ArrayList<>(startUpCache());
+        options.add("-Xmx" + limits.memory());
+        options.add("-XX:+UseSerialGC");
+        // The optimizing JIT compiler pays off only after many seconds.
+        options.add("-XX:TieredStopAtLevel=1");
+        options.add("-XX:+ExitOnOutOfMemoryError");
+        // A killed JVM would leave its performance data file behind.
+        options.add("-XX:-UsePerfData");
+        // JVM warnings must not mix with the results on standard output.
+        options.add("-Xlog:disable");
+        options.add("-Djava.io.tmpdir=" + folder);
+        var classPath = List.of(System.getProperty("java.class.path"));
+        return JavaCommand.of(options, classPath, GradedProcess.class.getName(), List.of());
     }
 
     /// The options that give a JVM the ahead-of-time cache of this one; none when it has none.

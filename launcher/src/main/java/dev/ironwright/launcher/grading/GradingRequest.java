@@ -4,13 +4,13 @@ import com.google.gson.Gson;
 
 import java.util.Map;
 
-/// What the process of a submission is asked to do: one line of JSON on its standard input.
+/// The request sent to a grading process, as one line of JSON on its standard input.
 ///
-/// @param lab the folder
-/// @param name of the submission
-/// @param texts what was handed in, by file name
-/// @param problems why a file is not among them, by its name
-/// @param memory the bytes that a search may take
+/// @param lab the lab's folder
+/// @param name the submission's name
+/// @param texts the submitted files, by name
+/// @param problems an error message for each missing or unreadable file, by name
+/// @param memory the search's memory limit in bytes
 record GradingRequest(
         String lab,
         String name,

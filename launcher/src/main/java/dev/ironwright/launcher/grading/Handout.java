@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What students get of a lab: its text and its handout, without solutions and answers.
+/// The files of a lab that students receive, with solutions and answers removed.
 ///
-/// @param files contents by their path in the lab
+/// @param files the contents by path, relative to the lab
 public record Handout(Map<String, byte[]> files) {
 
     private static final String TEXT = "lab.md";
@@ -34,7 +34,7 @@ public record Handout(Map<String, byte[]> files) {
         var files = new TreeMap<String, byte[]>();
         var text = lab.folder().resolve(TEXT);
         if (!Files.isRegularFile(text)) {
-            throw new LabException("students read what to do in lab.md: missing=" + text);
+            throw new LabException("the lab has no instructions for students; create " + text);
         }
         files.put(TEXT, Files.readAllBytes(text));
         var java = new ArrayList<SourceFile>();
@@ -91,11 +91,13 @@ public record Handout(Map<String, byte[]> files) {
         } catch (LoadException e) {
             var first = e.diagnostics().stream().findFirst().map(each -> each.render());
             throw new LabException(
-                    "the handout does not compile with its gaps; `// end: return …;` says what"
-                            + " stands in one: "
+                    "the handout does not compile with its gaps; specify a"
+                            + " placeholder with `// end: return …;`. First error: "
                             + first.orElse(String.valueOf(e.getMessage())));
         } catch (MistakeException e) {
-            throw new LabException("the handout is no model with its gaps: " + e.getMessage());
+            throw new LabException(
+                    "the handout is not a valid model once its solutions are removed: "
+                            + e.getMessage());
         }
     }
 

@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// An exercise: the course's own files, those that a student hands in, and what gives points.
+/// A course exercise, with its source files and its graded parts, called levels.
 ///
-/// @param folder where it was read from
-/// @param files the names of the files that a student hands in
-/// @param handout the files that students get, by name
-/// @param hidden files with claims that count in hidden levels alone; they take the place of those of
-///     the handout with the same names
+/// @param files the names of the files that students submit
+/// @param handout the source files that students receive
+/// @param hidden files whose claims count only in hidden levels; they replace handout files of
+///   the same name
 public record Lab(
         Path folder,
         String title,
@@ -47,7 +46,8 @@ public record Lab(
         var file = folder.resolve(FILE);
         if (!Files.isRegularFile(file)) {
             throw new LabException(
-                    "a lab is a folder with %s, handout/ and hidden/: lab=%s missing=%1$s"
+                    ("%s was not found in %s; specify a lab folder, which contains"
+                                    + " %1$s, handout/ and hidden/")
                             .formatted(FILE, folder));
         }
         var json = new LabJson(file.toString(), TextFile.read(file));
@@ -95,12 +95,14 @@ public record Lab(
             }
             if (handout.stream().noneMatch(file -> file.name().equals(name))) {
                 throw new LabException(
-                        "a file that is handed in begins as one of the handout: lab=%s missing=handout/%s"
+                        ("the lab %s has no starter version of a file that students"
+                                        + " submit; add handout/%s")
                                 .formatted(folder, name));
             }
             if (isHidden(name)) {
                 throw new LabException(
-                        "a hidden file would take the place of what is handed in: lab=%s file=hidden/%s"
+                        ("in the lab %s, hidden/%s would replace a submitted file;"
+                                        + " rename or remove it")
                                 .formatted(folder, name));
             }
         }

@@ -13,10 +13,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 
-/// The archive that students get: a folder with the handout, and with the program where they have no internet.
+/// A zip archive for students, with a lab's handout and, for offline use, optionally
+/// Ironwright.
 ///
-/// @param name of the folder in it
-/// @param program a `.zip` or `.tar.gz` that `./ironwright package` made
+/// @param name the archive's top-level folder
+/// @param program a `.zip` or `.tar.gz` built by `./ironwright package`
 public record LabArchive(String name, Handout handout, Optional<Path> program) {
 
     private static final String PROGRAM = "program";
@@ -30,7 +31,7 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
     private static final String START_ON_WINDOWS =
             "@call \"%~dp0program\\bin\\ironwright.cmd\" %*\r\n";
 
-    /// Writes it as a zip file, which keeps what may be run.
+    /// Writes the archive, preserving execute permissions.
     public void write(Path file) throws IOException {
         Files.deleteIfExists(file);
         var options = Map.of("create", "true", "enablePosixFileAttributes", "true");
@@ -80,7 +81,9 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
     private static void copy(Path from, Path to) throws IOException {
         if (!Files.isDirectory(from)) {
             throw new LabException(
-                    "the program is an archive that ./ironwright package made: missing=" + from);
+                    "--program requires an archive built by ./ironwright package;"
+                            + " this one lacks "
+                            + from);
         }
         try (var all = Files.walk(from)) {
             for (var file : all.toList()) {

@@ -1,6 +1,6 @@
 package dev.ironwright.launcher.grading;
 
-/// Something is wrong with a lab itself, which its teacher has to mend.
+/// Thrown for an error in a lab's definition, as opposed to a student's submission.
 public final class LabException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

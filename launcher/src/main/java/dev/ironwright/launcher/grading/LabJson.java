@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads `lab.json`, and says where it is wrong.
+/// Parses and validates `lab.json`, the definition of a course exercise.
 final class LabJson {
 
     private static final String QUESTIONS = "questions";
@@ -47,7 +47,7 @@ final class LabJson {
     List<String> files() {
         var files = names(lab, "files");
         if (files.isEmpty()) {
-            throw wrong("files", "the names of one file or more that students hand in");
+            throw wrong("files", "a non-empty list of the files that students submit");
         }
         return files;
     }
@@ -55,7 +55,7 @@ final class LabJson {
     List<Level> levels() {
         var levels = elements(lab, "levels").stream().map(this::level).toList();
         if (levels.isEmpty()) {
-            throw wrong("levels", "a list of one level or more");
+            throw wrong("levels", "a non-empty list of levels");
         }
         return levels;
     }
@@ -85,7 +85,7 @@ final class LabJson {
         if (level.has(BUGS)) {
             var bugs = names(level, BUGS);
             if (bugs.isEmpty()) {
-                throw wrong(BUGS, "the names of one seeded bug or more");
+                throw wrong(BUGS, "a non-empty list of seeded bug names");
             }
             return new Task.Claims(bugs, level.has(RIGHT) ? names(level, RIGHT) : List.of());
         }
@@ -102,7 +102,7 @@ final class LabJson {
     private String handedIn(JsonObject level, String key) {
         var name = text(level, key);
         if (!name.endsWith(".scenario") || !files().contains(name)) {
-            throw wrong(key, "a .scenario file that `files` names, too");
+            throw wrong(key, "a .scenario file that is also listed in `files`");
         }
         return name;
     }
@@ -164,14 +164,14 @@ final class LabJson {
 
     private String text(String key, JsonElement element) {
         if (!element.isJsonPrimitive()) {
-            throw wrong(key, "a text, a number, true or false");
+            throw wrong(key, "a string, number or boolean");
         }
         return element.getAsString();
     }
 
     private JsonObject object(String key, JsonElement element) {
         if (!element.isJsonObject()) {
-            throw wrong(key, "an object in braces");
+            throw wrong(key, "a JSON object");
         }
         return element.getAsJsonObject();
     }
@@ -186,7 +186,6 @@ final class LabJson {
 
     private LabException wrong(String key, String wanted) {
         return new LabException(
-                "the description of a lab is wrong: file=%s: %s must be %s"
-                        .formatted(file, key, wanted));
+                "invalid lab definition in %s: %s must be %s".formatted(file, key, wanted));
     }
 }

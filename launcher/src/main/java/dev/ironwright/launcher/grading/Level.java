@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// A part of a lab that gives points.
+/// A separately graded part of a course exercise.
 ///
-/// @param task what it asks for; a model gives all of the points or none
-/// @param hidden whether the claims in `hidden/` count, which are told without a trace
-/// @param time how long to explore
-/// @param depth how many states an execution may have, so that what goes on for ever is cut early
-/// @param hints by claim or verdict
+/// @param task the student's task; a model earns all of the points or none
+/// @param hidden whether the claims in `hidden/` apply; their counterexamples are withheld
+/// @param time the search's time limit
+/// @param depth the maximum trace length in states, which stops unbounded models early
+/// @param hints hints by claim name or verdict
 public record Level(
         String name,
         int points,

@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The types that a model is written with, and the file that each comes from.
+/// Finds a model's classes, their bytecode, and the source files that declare them.
 record ModelTypes(Loaded model) {
 
     /// Those that these files declare, with what is nested in them.

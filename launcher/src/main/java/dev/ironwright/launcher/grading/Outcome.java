@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// What came of a level.
+/// The result of grading one level of a submission.
 ///
-/// @param verdict as of a check, or one of the words below
-/// @param message what was found, in a sentence
-/// @param hint the next step; may be empty
-/// @param detail the counterexample or the compiler's messages, as text; empty for hidden claims
-/// @param done of a level in parts, how many give their points
-/// @param parts how many there are
+/// @param verdict a check's verdict, or one of this class's constants
+/// @param message the result in one sentence
+/// @param hint advice for the student; may be empty
+/// @param detail the counterexample or compiler errors; empty for hidden claims
+/// @param done the number of parts passed, for partial credit
+/// @param parts the total number of parts
 public record Outcome(
         String verdict, String message, String hint, List<String> detail, int done, int parts) {
 
@@ -62,14 +62,13 @@ public record Outcome(
 
     /// @param problems what there is with the files that it needs
     static Outcome incomplete(Collection<String> problems) {
-        return refused("It is incomplete.", List.copyOf(problems));
+        return refused("The submission is incomplete.", List.copyOf(problems));
     }
 
     Outcome withoutHint() {
         return new Outcome(verdict, message, "", detail, done, parts);
     }
 
-    /// All that is said of it.
     List<String> lines() {
         var lines = new ArrayList<String>();
         lines.add(message);

@@ -10,15 +10,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// Bubblewrap around a process: all files can only be read but those in one folder, and there is no
-/// network and no other process.
+/// Runs a command under Bubblewrap, with one writable folder, no network and no access to other
+/// processes.
 ///
-/// @param words what comes before a command; none where there is no sandbox
+/// @param words the command prefix; empty if no sandbox is available
 public record Sandbox(List<String> words) {
 
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
-    /// No sandbox.
     public static final Sandbox NONE = new Sandbox(List.of());
 
     public Sandbox {
@@ -48,7 +47,6 @@ public record Sandbox(List<String> words) {
         return sandbox.works() ? sandbox : NONE;
     }
 
-    /// False where there is none.
     public boolean isThere() {
         return !words.isEmpty();
     }

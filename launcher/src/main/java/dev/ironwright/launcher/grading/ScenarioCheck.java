@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Grades a scenario that was handed in, on a model of the course: the submission's own lines about the
-/// model, its bounds and its questions do not count.
+/// Grades a submitted scenario by replaying it. The model, bounds and questions come from the
+/// lab, so students cannot change them.
 record ScenarioCheck(Lab lab, Submission submission) {
 
     /// Judges the answers to the questions of the course's scenario.
@@ -97,12 +97,13 @@ record ScenarioCheck(Lab lab, Submission submission) {
         int all = replayed.questions().size();
         if (all == 0) {
             throw new LabException(
-                    "a scenario with questions has lines `ask:`: level=" + level.name());
+                    "the scenario has no questions; add `ask:` lines for the level "
+                            + level.name());
         }
         return Outcome.of(
                 right,
                 all,
-                "%d of %d answers are right.".formatted(right, all),
+                "%d of %d answers are correct.".formatted(right, all),
                 level.hint(missed),
                 level.hidden() || right == all ? List.of() : detail);
     }
@@ -115,7 +116,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                     var model = task.model().replace("*", submission.student());
                     if (ModelPlace.in(lab.folder(), model).isEmpty()) {
                         return Outcome.refused(
-                                "There is no model for it.",
+                                "The lab has no model for this submission.",
                                 List.of(
                                         "the lab has no %s for %s"
                                                 .formatted(model, submission.name())));
@@ -148,15 +149,20 @@ record ScenarioCheck(Lab lab, Submission submission) {
                         .findFirst();
         if (found.isPresent()) {
             return Outcome.of(
-                    1, 1, "It shows that %s is false.".formatted(found.get()), "", List.of());
+                    1,
+                    1,
+                    "The scenario violates %s, as required.".formatted(found.get()),
+                    "",
+                    List.of());
         }
         var detail = replayed.problems();
         return Outcome.of(
                 0,
                 1,
                 replayed.stop().isPresent()
-                        ? "The execution is not possible."
-                        : "It does not show that %s is false.".formatted(claim.orElse("a claim")),
+                        ? "The model does not allow this execution."
+                        : "The scenario must violate %s, but does not."
+                                .formatted(claim.orElse("a claim")),
                 level.hint(List.of(Outcome.FAILED)),
                 level.hidden() ? List.of() : detail);
     }
@@ -167,7 +173,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                 : Stream.empty();
     }
 
-    /// How a scenario of the submission is graded.
+    /// Computes the outcome for a submitted scenario.
     private interface Grading {
         Outcome of(Scenario theirs);
     }
@@ -181,7 +187,8 @@ record ScenarioCheck(Lab lab, Submission submission) {
         try {
             return grading.of(Scenario.parse(file, text));
         } catch (ScenarioException e) {
-            return Outcome.refused("It cannot be read.", List.of(String.valueOf(e.getMessage())));
+            return Outcome.refused(
+                    "The scenario cannot be parsed.", List.of(String.valueOf(e.getMessage())));
         }
     }
 

@@ -14,10 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a student handed in, as far as the lab asks for it.
+/// The files that a student submitted for a lab. Files that the lab does not list are ignored.
 ///
-/// @param files texts by file name
-/// @param problems why a file that the lab asks for is not among them, by its name
+/// @param files the contents by file name
+/// @param problems an error message for each missing or unreadable file, by name
 public record Submission(String name, Map<String, String> files, Map<String, String> problems) {
 
     private static final long LARGEST = 1 << 20;
@@ -71,8 +71,8 @@ public record Submission(String name, Map<String, String> files, Map<String, Str
     private static String problem(int found) {
         return switch (found) {
             case 0 -> " is missing";
-            case 1 -> " is larger than a mebibyte";
-            default -> " is there %d times".formatted(found);
+            case 1 -> " exceeds the size limit of 1 MiB";
+            default -> " was found %d times; submit only one copy".formatted(found);
         };
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Checks a submission level by level, in this process.
+/// Grades a student's submission against each level of a lab, in the current process.
 final class SubmissionCheck {
 
     private final Lab lab;
@@ -28,15 +28,13 @@ final class SubmissionCheck {
     private Optional<GradedModel> loaded = Optional.empty();
     private Optional<Outcome> last = Optional.empty();
 
-    /// @param plan how to search, but for what a level limits
     SubmissionCheck(Lab lab, Submission submission, Plan plan) {
         this.lab = lab;
         this.submission = submission;
         this.plan = plan;
     }
 
-    /// Tells what comes of each level, in order. The first that fails has a hint: it is the
-    /// next step.
+    /// Reports each level's outcome in order. Only the first failure includes a hint.
     void run(Consumer<Outcome> listener) {
         var failed = false;
         for (var level : lab.levels()) {
@@ -81,12 +79,15 @@ final class SubmissionCheck {
             loaded = Optional.of(course);
             return course.broken().isEmpty()
                     ? then.apply(course)
-                    : ofAll(Outcome.refused("It is refused.", course.broken()));
+                    : ofAll(
+                            Outcome.refused(
+                                    "The submission breaks the lab's rules.", course.broken()));
         } catch (LoadException e) {
-            return ofAll(Outcome.refused("It does not compile.", told(e.diagnostics())));
+            return ofAll(
+                    Outcome.refused("The submission does not compile.", told(e.diagnostics())));
         } catch (MistakeException e) {
             var detail = level.hidden() ? List.<String>of() : lines(Loader.mistakes(e));
-            return ofAll(Outcome.refused("It cannot be checked.", detail));
+            return ofAll(Outcome.refused("The submission is not a valid model.", detail));
         }
     }
 
@@ -103,15 +104,14 @@ final class SubmissionCheck {
         return hangs ? ofAll(outcome) : outcome;
     }
 
-    /// Nothing else can come of the levels that follow.
+    /// Applies the outcome to the remaining levels too.
     private Outcome ofAll(Outcome outcome) {
         last = Optional.of(Outcome.of(outcome.verdict(), outcome.message()));
         return outcome;
     }
 
-    /// What the compiler says of the files that were handed in; of the course's, but never of
-    /// hidden
-    /// ones, when it says nothing of them.
+    /// Returns the compiler errors in submitted files, or else those in the visible course
+    /// files.
     private List<String> told(List<Diagnostic> all) {
         var shown = all.stream().filter(each -> !lab.isHidden(each.file())).toList();
         var theirs = shown.stream().filter(each -> lab.files().contains(each.file())).toList();

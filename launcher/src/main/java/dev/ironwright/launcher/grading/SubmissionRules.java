@@ -21,24 +21,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a submission may not have, because "Holds" would no longer mean what the course says.
+/// Rejects submissions that could pass by weakening the check, such as by adding a constraint.
 ///
-/// @param files the names of the files that students hand in
-/// @param handout the model as it was handed out
+/// @param files the names of the files that students submit
+/// @param handout the model as handed out
 record SubmissionRules(Set<String> files, Loaded handout) {
 
-    /// What only the course says, unless it is in a file that students got.
+    /// Interfaces that students may implement only if their starter files already do.
     private static final Map<Class<?>, String> COURSE =
             ImmutableMap.<Class<?>, String>builder()
-                    .put(Constraint.class, "would leave out states")
-                    .put(StepConstraint.class, "would leave out steps")
-                    .put(Final.class, "would allow a standstill")
-                    .put(Ghost.class, "would keep what claims read")
+                    .put(Constraint.class, "would prune states")
+                    .put(StepConstraint.class, "would prune steps")
+                    .put(Final.class, "would hide a deadlock")
+                    .put(Ghost.class, "would control the ghost state that claims read")
                     .put(Protocol.class, "would set up other hosts or another network")
                     .put(PairAction.class, "would read another host without the network")
-                    .put(ReadHosts.class, "would use what hosts share")
-                    .put(SharedAction.class, "would use what hosts share")
-                    .put(HostSharedAction.class, "would use what hosts share")
+                    .put(ReadHosts.class, "would access shared state")
+                    .put(SharedAction.class, "would access shared state")
+                    .put(HostSharedAction.class, "would access shared state")
                     .buildOrThrow();
 
     SubmissionRules {
@@ -56,7 +56,7 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                     .filter(kind -> !allowed.contains(kind))
                     .ifPresent(kind ->
                             broken.add(
-                                    "%s: %s is a %s, which %s: only the course has those"
+                                    "%s: %s is a %s, which %s; remove it from the submission"
                                             .formatted(
                                                     types.fileOf(type),
                                                     type.getSimpleName(),
@@ -78,7 +78,8 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                         !Arrays.equals(
                                 original.code(type.getName()), submitted.code(type.getName())))
                 .map(type ->
-                        "%s means something else beside %s: a name there hides one that it uses"
+                        ("a name used by the course's %s is shadowed by a declaration"
+                                        + " in %s; rename that declaration")
                                 .formatted(type.getSimpleName(), String.join(", ", files)))
                 .toList();
     }

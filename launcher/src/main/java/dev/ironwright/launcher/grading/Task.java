@@ -3,16 +3,17 @@ package dev.ironwright.launcher.grading;
 import java.util.List;
 import java.util.Optional;
 
-/// What a level asks of a student.
+/// The task that a student must complete to pass one level of a lab.
 sealed interface Task {
 
-    /// The files that are handed in make a model of which the claims hold.
+    /// The student must complete a protocol so that the lab's claims hold.
     record Model() implements Task {}
 
-    /// The claims that are handed in are false of wrong models, and true of right ones.
+    /// The student must write claims that detect seeded bugs and hold for correct protocols.
     ///
-    /// @param bugs the names of seeded bugs in `hidden/` or `handout/`, of which each gives its share
-    /// @param right the names of changes that are no bugs; the handout itself is right, too
+    /// @param bugs seeded bugs in `hidden/` or `handout/`, each worth an equal share of the
+    ///   points
+    /// @param right correct variants, which must pass in addition to the handout
     record Claims(List<String> bugs, List<String> right) implements Task {
 
         public Claims {
@@ -21,15 +22,14 @@ sealed interface Task {
         }
     }
 
-    /// The questions of a scenario in `handout/` are answered.
-    ///
-    /// @param file the name of the scenario, there and in the submission
+    /// The student must answer the questions in a scenario file from the handout.
     record Questions(String file) implements Task {}
 
-    /// A claim is false at the end of an execution.
+    /// The student must write a scenario that violates a claim.
     ///
-    /// @param file the name of the scenario that is handed in
-    /// @param model as a loader takes it, from the lab's folder; `*` is the name of the submission
-    /// @param claim the claim; any when there is none
+    /// @param file the name of the submitted scenario
+    /// @param model the model, relative to the lab's folder; `*` expands to the submission's
+    ///   name
+    /// @param claim the claim to violate; empty to accept any
     record Execution(String file, String model, Optional<String> claim) implements Task {}
 }

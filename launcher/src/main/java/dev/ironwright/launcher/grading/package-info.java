@@ -1,4 +1,4 @@
-/// Grading what students hand in: a lab, a submission, and the points that it gets.
+/// Automatic grading of student submissions, and packaging of course exercises (labs).
 @NullMarked
 package dev.ironwright.launcher.grading;
 

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The object that `check --format json` prints. Its keys and their order do not change.
+/// Builds the output of `check --format json`. The keys and their order are stable.
 public final class CheckJson {
 
     private CheckJson() {}
@@ -99,7 +99,6 @@ public final class CheckJson {
         json.addProperty("diskBytes", footprint.disk());
     }
 
-    /// How many states there are in all.
     static JsonObject forecast(Forecast forecast) {
         var json = new JsonObject();
         json.add("states", finite(forecast.states()));
@@ -112,7 +111,7 @@ public final class CheckJson {
         return json;
     }
 
-    /// Null stands for no end in sight.
+    /// Returns JSON null for an unbounded estimate.
     private static JsonElement finite(double states) {
         return Double.isInfinite(states)
                 ? JsonNull.INSTANCE

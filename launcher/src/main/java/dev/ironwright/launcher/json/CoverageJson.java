@@ -11,7 +11,7 @@ import dev.ironwright.protocols.loader.Diagnostic;
 
 import java.util.Locale;
 
-/// What of a model was exercised, as the key `coverage`.
+/// Builds the `coverage` and `warnings` entries of a check's JSON output.
 public final class CoverageJson {
 
     private CoverageJson() {}
@@ -68,7 +68,7 @@ public final class CoverageJson {
         return json;
     }
 
-    /// What a text is warned of, for the key `warnings`: with its place.
+    /// Returns a source warning with its location.
     public static JsonObject warning(Diagnostic said) {
         var json = new JsonObject();
         json.addProperty("kind", "source");
@@ -78,7 +78,7 @@ public final class CoverageJson {
         return json;
     }
 
-    /// What says nothing, as the key `warnings`.
+    /// Returns the search's warnings, such as vacuous claims.
     public static JsonArray warnings(Report report) {
         var json = new JsonArray();
         for (var warning : Warnings.of(report)) {

@@ -9,12 +9,12 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// Where the model's own bounds ended a search, as the keys `leftOut`, `beyond` and `stoppedByClocks`.
+/// Builds the JSON entries that report where a model's constraints and clock bounds pruned the
+/// search: `leftOut`, `beyond`, `stoppedByClocks` and `boundedBy`.
 public final class EdgeJson {
 
     private EdgeJson() {}
 
-    /// Adds the keys.
     public static void addTo(JsonObject json, Edge edge) {
         var leftOut = new JsonArray();
         for (var each : edge.leftOut()) {

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What went wrong, as the key `error`; places that are not known are null.
+/// Builds the `error` and `errors` entries of the JSON output. Unknown source locations are
+/// null.
 public final class ErrorJson {
 
     private ErrorJson() {}
@@ -37,7 +38,6 @@ public final class ErrorJson {
         return json;
     }
 
-    /// Anything else.
     public static JsonObject of(String kind, String message) {
         var json = new JsonObject();
         json.addProperty("kind", kind);
@@ -48,7 +48,6 @@ public final class ErrorJson {
         return json;
     }
 
-    /// Each of a modeller's mistakes.
     public static JsonArray of(List<Mistake> mistakes, Optional<Sources> sources) {
         var json = new JsonArray();
         mistakes.forEach(each -> json.add(of(each, sources)));

@@ -22,14 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/// The object that `estimate --format json` prints.
+/// Builds the output of `estimate --format json`.
 public final class EstimateJson {
 
     private EstimateJson() {}
 
-    /// The object.
-    ///
-    /// @param model as named on the command line
     public static JsonObject of(String model, Instance instance, SizeReport size) {
         var estimate = size.whole();
         var json = new JsonObject();

@@ -13,22 +13,23 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// A log of single receives and sends as a file has it: one JSON object for each line.
+/// Reads and writes the event logs of the `reduce` command, with one JSON object per line.
 ///
-/// `kind` is `receive`, `send`, `clock` (it was read), `empty` (no packet was found without waiting)
-/// or `initially`, for a packet that is there from the beginning. An event has `host` and `step`, a
-/// packet has `source`, `destination` and `message`; what the host is need not be repeated.
+/// `kind` is `receive`, `send`, `clock` (a clock read), `empty` (a non-blocking receive that
+/// found nothing) or `initially` (a packet in flight at the start). Events have `host` and
+/// `step`. Packets have `source`, `destination` and `message`; the endpoint equal to `host` is
+/// optional.
 public final class EventLogJson {
 
     private EventLogJson() {}
 
-    /// A line that says no event.
+    /// Thrown if a line of an event log is not a valid event.
     public static final class UnreadableException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         UnreadableException(int line, String what) {
-            super("a log has one event in a line: line=%d: %s".formatted(line, what));
+            super("invalid event on line %d of the log: %s".formatted(line, what));
         }
     }
 
@@ -76,7 +77,10 @@ public final class EventLogJson {
             case "send" -> new IoEvent.Sent(host, step, parcel(json, host, ""));
             case "clock" -> new IoEvent.ReadClock(host, step);
             case "empty" -> new IoEvent.FoundNothing(host, step);
-            default -> throw new IllegalStateException("no such kind: kind=" + kind);
+            default ->
+                    throw new IllegalStateException(
+                            "expected the kind receive, send, clock, empty or initially, but found "
+                                    + kind);
         };
     }
 
@@ -92,12 +96,12 @@ public final class EventLogJson {
     private static String text(JsonObject json, String name) {
         JsonElement found = json.get(name);
         if (found == null) {
-            throw new IllegalStateException("missing=%s found=%s".formatted(name, json.keySet()));
+            throw new IllegalStateException(
+                    "the key %s is missing; found only %s".formatted(name, json.keySet()));
         }
         return found.isJsonPrimitive() ? found.getAsString() : found.toString();
     }
 
-    /// The lines of a log.
     public static List<String> lines(EventLog log) {
         var lines = new ArrayList<String>();
         for (var packet : log.initially()) {
@@ -109,7 +113,6 @@ public final class EventLogJson {
         return lines;
     }
 
-    /// An event as an object.
     public static JsonObject of(IoEvent event) {
         var json = new JsonObject();
         json.addProperty("host", event.host());

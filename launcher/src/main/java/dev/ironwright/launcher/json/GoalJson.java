@@ -12,7 +12,7 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
 
-/// The object that `check --goal NAME --format json` prints.
+/// Builds the output of `check --goal NAME --format json`.
 public final class GoalJson {
 
     private GoalJson() {}

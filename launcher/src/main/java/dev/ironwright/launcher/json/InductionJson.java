@@ -27,7 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// The object that `induct --format json` prints.
+/// Builds the output of `induct --format json`.
 public final class InductionJson {
 
     private final String model;
@@ -38,9 +38,6 @@ public final class InductionJson {
         this.report = report;
     }
 
-    /// What was found out.
-    ///
-    /// @param model as named on the command line
     public static JsonObject of(String model, InductionReport report) {
         return new InductionJson(model, report).json();
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// The object that `list --format json` prints.
+/// Builds the output of `list --format json`.
 public final class ListJson {
 
     private ListJson() {}

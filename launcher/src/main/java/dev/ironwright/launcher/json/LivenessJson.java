@@ -15,13 +15,11 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import java.util.List;
 import java.util.Locale;
 
-/// What came of the claims about behaviours, as the keys `temporal`, `idleFairness` and
-/// `lasso`.
+/// Adds liveness results to the JSON output, under `temporal`, `idleFairness` and `lasso`.
 public final class LivenessJson {
 
     private LivenessJson() {}
 
-    /// Adds the keys.
     public static void addTo(JsonObject json, LivenessReport found) {
         var temporal = new JsonArray();
         found.claims().forEach(claim -> temporal.add(claim(claim)));
@@ -75,7 +73,7 @@ public final class LivenessJson {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// Null unless what must happen need not.
+    /// Returns JSON null unless a liveness claim is violated.
     private static JsonElement lasso(Verdict verdict) {
         if (!(verdict instanceof Verdict.NotLive(var _, var _, var lasso))) {
             return JsonNull.INSTANCE;
@@ -97,7 +95,6 @@ public final class LivenessJson {
         return json;
     }
 
-    /// Texts as they are.
     public static JsonArray texts(List<String> texts) {
         var json = new JsonArray();
         texts.forEach(json::add);

@@ -15,7 +15,7 @@ import dev.ironwright.invariants.report.ModelWords;
 import java.util.List;
 import java.util.Optional;
 
-/// The object that `mutate --format json` prints.
+/// Builds the output of `mutate --format json`.
 public final class MutationJson {
 
     private MutationJson() {}

@@ -14,7 +14,7 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.function.Function;
 
-/// What stands in the way of goals that no state meets, as the key `obstacles`.
+/// Builds the `obstacles` entry of the JSON output, which explains why goals are unreachable.
 public final class ObstacleJson {
 
     private ObstacleJson() {}

@@ -10,7 +10,7 @@ import dev.ironwright.invariants.reduction.Reduction.Reduced;
 
 import java.util.List;
 
-/// The object that `reduce --format json` prints.
+/// Builds the output of `reduce --format json`.
 public final class ReductionJson {
 
     private ReductionJson() {}

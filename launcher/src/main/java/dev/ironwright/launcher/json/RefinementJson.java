@@ -14,7 +14,8 @@ import dev.ironwright.protocols.Action;
 
 import java.util.List;
 
-/// The specification's behaviour beside a counterexample, as the key `refinement`.
+/// Builds the `refinement` entry of the JSON output: a counterexample mapped to the states and
+/// steps of the abstract specification.
 final class RefinementJson {
 
     private RefinementJson() {}

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The object that `scenario --format json` prints. Its keys and their order do not change.
+/// Builds the output of `scenario --format json`. The keys and their order are stable.
 public final class ScenarioJson {
 
     private static final String AFTER = "after";

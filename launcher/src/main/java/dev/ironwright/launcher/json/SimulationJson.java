@@ -14,7 +14,7 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Optional;
 
-/// The object that `simulate --format json` prints.
+/// Builds the output of `simulate --format json`.
 public final class SimulationJson {
 
     private SimulationJson() {}

@@ -10,7 +10,7 @@ import dev.ironwright.invariants.report.machine.StateMachine;
 
 import java.util.Collection;
 
-/// A host as a state machine.
+/// Builds the output of `states --format json`: the nodes and edges of a host's state diagram.
 public final class StatesJson {
 
     private StatesJson() {}

@@ -14,7 +14,7 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
 
-/// A verdict as the keys `verdict`, `complete`, `property` and `tuple`.
+/// Adds a verdict to the JSON output, under `verdict`, `complete`, `property` and `tuple`.
 final class VerdictJson {
 
     private VerdictJson() {}

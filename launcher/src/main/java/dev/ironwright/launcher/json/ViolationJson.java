@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Report;
 
 import java.util.Optional;
 
-/// One of several things that are wrong, as an object.
+/// Builds one element of the `violations` array in the JSON output of `check --keep-going`.
 public final class ViolationJson {
 
     private ViolationJson() {}

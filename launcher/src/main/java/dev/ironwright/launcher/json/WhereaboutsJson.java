@@ -13,7 +13,7 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 
-/// The object that `liveness --at … --format json` prints.
+/// Builds the output of `liveness --at TRACE --format json`.
 public final class WhereaboutsJson {
 
     private WhereaboutsJson() {}

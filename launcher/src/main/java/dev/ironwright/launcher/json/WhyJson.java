@@ -14,7 +14,8 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.List;
 import java.util.Locale;
 
-/// Every claim that is false at the end of a counterexample, as the key `failures`.
+/// Builds the `failures` entry of the JSON output, which explains each claim that is violated
+/// at the end of a counterexample.
 public final class WhyJson {
 
     private WhyJson() {}

@@ -1,4 +1,4 @@
-/// What programs read: one JSON object on standard output, whatever happens.
+/// Machine-readable output for `--format json`. A command prints one object, even if it fails.
 @NullMarked
 package dev.ironwright.launcher.json;
 

@@ -16,14 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A client for load tests: sends its next request when the one before was answered.
+/// A closed-loop load generator, which sends each request after the previous response arrives.
 final class Load implements AutoCloseable {
 
-    /// How it went since it was asked last.
+    /// The response count and latencies, in milliseconds, of one reporting interval.
     ///
-    /// @param answers how many requests were answered
-    /// @param last the last answer, when there ever was one
-    /// @param leader who gave it, where only one server serves
+    /// @param last the latest response, if any
+    /// @param leader the server that sent it, if the protocol has a leader
     record Second(
             long answers,
             double median,
@@ -41,7 +40,6 @@ final class Load implements AutoCloseable {
     private String last = "";
     private Optional<HostName> leader = Optional.empty();
 
-    /// @param request what it asks, again and again
     Load(HostCode code, ClusterConfiguration configuration, byte[] request) throws IOException {
         this.client = Client.connect(code, configuration);
         this.request = request.clone();
@@ -62,7 +60,7 @@ final class Load implements AutoCloseable {
                         });
     }
 
-    /// The protocol has no words for the request, or the client is closed.
+    /// The protocol cannot encode the request, or the client is closed.
     private synchronized void fail(Throwable failure) {
         last = String.valueOf(failure.getMessage());
     }
@@ -73,7 +71,7 @@ final class Load implements AutoCloseable {
         leader = client.leader();
     }
 
-    /// What somebody else's request is answered.
+    /// Sends one additional request, and returns the response or an error message.
     String answer(String other) throws InterruptedException {
         try {
             var answer = client.ask(other.getBytes(StandardCharsets.UTF_8), PATIENCE);

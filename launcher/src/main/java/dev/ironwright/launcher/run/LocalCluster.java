@@ -22,15 +22,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// Watches servers once a second until it is told to stop, and does what is typed meanwhile.
+/// Shows the status of local servers every second, and executes commands that the user types.
 public final class LocalCluster {
 
-    /// Where no client asks, it is over when nothing has moved for so many seconds.
+    /// Without a client, the run ends after this many seconds with no state change.
     private static final int QUIET_SECONDS = 3;
 
     private static final int WIDTH = 150;
     private static final String QUIT = "quit";
-    private static final String STARTING = "starts";
+    private static final String STARTING = "is starting";
     private static final String ASK = "ask ";
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -75,7 +75,7 @@ public final class LocalCluster {
         watch(most, _ -> Optional.empty());
     }
 
-    /// What to show in each second; the states of the servers when there is nothing.
+    /// Supplies the status line for each second, or nothing to show the server states instead.
     @FunctionalInterface
     private interface Head {
         Optional<String> at(long second);
@@ -85,7 +85,7 @@ public final class LocalCluster {
         if (!awaitStart()) {
             return;
         }
-        // What was asked meanwhile had to wait.
+        // Discard the latencies measured during start-up.
         client.ifPresent(Load::second);
         long begin = System.nanoTime();
         var last = Map.<HostName, String>of();
@@ -111,7 +111,7 @@ public final class LocalCluster {
                 screen.show(lines);
             }
             if (first.isEmpty() && quiet == QUIET_SECONDS) {
-                screen.say("Nothing moves any more.");
+                screen.say("Exiting because the servers' states have stopped changing.");
                 return;
             }
             if (most.isPresent() && System.nanoTime() - begin >= most.get().toNanos()) {
@@ -156,7 +156,7 @@ public final class LocalCluster {
             return "Type stop %1$s, start %1$s, %2$squit."
                     .formatted(
                             servers.configuration().servers().getLast(),
-                            client.isPresent() ? "ask and a request, or " : "or ");
+                            client.isPresent() ? "ask REQUEST, or " : "or ");
         }
         switch (words.getFirst()) {
             case "stop" -> {
@@ -172,10 +172,11 @@ public final class LocalCluster {
                 }
             }
             default -> {
-                return "Only stop and start take a server: " + words.getFirst();
+                return "Expected stop or start before the server name, but found: "
+                        + words.getFirst();
             }
         }
-        return server.get() + (words.getFirst().equals("stop") ? " was killed." : " starts.");
+        return server.get() + (words.getFirst().equals("stop") ? " was killed." : " is starting.");
     }
 
     /// A server by its name, or by its place among all.
@@ -188,7 +189,7 @@ public final class LocalCluster {
 
     private String state(HostName server) {
         if (!servers.isRunning(server)) {
-            return killed.contains(server) ? "is stopped" : "has ended: " + lastLine(server);
+            return killed.contains(server) ? "is stopped" : "has exited: " + lastLine(server);
         }
         return servers.status(server)
                 .map(status -> status.getAsJsonObject("state"))
@@ -224,12 +225,12 @@ public final class LocalCluster {
                         ? ""
                         : String.format(
                                 Locale.ROOT,
-                                "  half within %.2f ms, 99 %% within %.2f ms",
+                                "  p50 %.2f ms, p99 %.2f ms",
                                 load.median(),
                                 load.ninetyNinth());
         return String.format(
                 Locale.ROOT,
-                "%3d s  %,7d requests%s  %s  last answer: %s",
+                "%3d s  %,7d requests%s  %s  last response: %s",
                 second,
                 load.answers(),
                 latencies,

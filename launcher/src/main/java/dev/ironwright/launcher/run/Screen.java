@@ -5,7 +5,7 @@ import dev.ironwright.launcher.console.ProcessEnvironment;
 
 import java.util.List;
 
-/// Shows a few lines again and again: in place on a terminal, else one after the other.
+/// Displays status lines, overwriting the previous ones if the output is a terminal.
 final class Screen {
 
     private static final String SAVE = "\0337";

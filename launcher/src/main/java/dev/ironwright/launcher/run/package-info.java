@@ -1,4 +1,4 @@
-/// Runs a protocol's servers as processes of this machine, and shows how they do.
+/// Interactive monitoring and control of generated servers that run as local processes.
 @NullMarked
 package dev.ironwright.launcher.run;
 

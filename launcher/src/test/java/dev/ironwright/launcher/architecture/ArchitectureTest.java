@@ -29,7 +29,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 
-/// The arrows between the modules, and what stays inside one of them.
+/// Enforces the allowed dependencies between modules and packages.
 class ArchitectureTest {
     /// Each part with the parts it may use. The folder tells whether the part has code yet: a rule
     /// about one that has must find classes, so that no rule holds for want of anything to judge.

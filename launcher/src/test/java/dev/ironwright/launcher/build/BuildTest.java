@@ -20,7 +20,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A checkout whose Maven only says that it was there.
+/// Tests the automatic rebuild in a checkout with a fake Maven.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its Maven is a shell script")
 class BuildTest {
 
@@ -86,7 +86,7 @@ class BuildTest {
     void showsWhyMavenFailed() throws Exception {
         maven("#!/bin/sh\necho '[INFO] long'; echo '[ERROR] Source.java:[1,1] wrong'; exit 1\n");
         assertEquals(1, build());
-        assertTrue(said().contains("did not build:\n[ERROR] Source.java:[1,1] wrong\n"), said());
+        assertTrue(said().contains("failed:\n[ERROR] Source.java:[1,1] wrong\n"), said());
         assertEquals(1, build());
     }
 

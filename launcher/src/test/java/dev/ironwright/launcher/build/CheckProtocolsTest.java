@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// What the GitHub Action runs.
+/// Tests `.ci/check-protocols`, the script behind the GitHub Action.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script")
 class CheckProtocolsTest {
 

@@ -19,8 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Links in the README, the docs, the course and the samples' pages lead somewhere, tests that they name
-/// exist, and exit codes are those of the program.
+/// Checks the documentation's links, test names and exit codes against the repository.
 class DocsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Installs each package outside of the checkout, and does there what the README begins with.
+/// Installs each package outside the checkout, and runs the README's first commands.
 @Tag("long") // because it builds everything anew
 @EnabledOnOs(OS.LINUX)
 class PackagesTest {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// What `./ironwright` gives to java, which here only says what it was given.
+/// Tests the JVM arguments of `./ironwright`, using a fake `java` that prints them.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script")
 class StartScriptTest {
 

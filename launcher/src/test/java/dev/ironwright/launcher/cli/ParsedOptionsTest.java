@@ -33,7 +33,7 @@ class ParsedOptionsTest {
     void refusesOtherTimes(String text) {
         var options = given("check", "lock", "--max-time=" + text);
         var thrown = assertThrows(OptionException.class, () -> options.time("--max-time"));
-        assertTrue(thrown.getMessage().contains("--max-time=" + text), thrown.getMessage());
+        assertTrue(thrown.getMessage().contains("--max-time: " + text), thrown.getMessage());
     }
 
     @Test

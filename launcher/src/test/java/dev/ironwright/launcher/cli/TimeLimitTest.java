@@ -54,20 +54,20 @@ class TimeLimitTest {
     @Test
     void aModelThatIsNotLoadedInTimeIsAFailureOfItsOwn() {
         var limit = new TimeLimit(Duration.ofMillis(20));
-        var thrown = assertThrows(FailureException.class, () -> limit.load(this::hang));
-        assertEquals(ExitCode.LIMIT, thrown.failure().exit());
+        var thrown = assertThrows(Failure.class, () -> limit.load(this::hang));
+        assertEquals(ExitCode.LIMIT, thrown.exit());
     }
 
     @Test
     void whatItThrowsIsThrownOn() {
         var limit = new TimeLimit(LONG, control);
         assertThrows(
-                FailureException.class,
+                Failure.class,
                 () ->
                         limit.wait(
                                 "test",
                                 () -> {
-                                    throw Failure.refused("no such model").asException();
+                                    throw Failure.refused("no such model");
                                 }));
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What is expected, what was meant, and how to say it again.
+/// Tests `--expect` parsing, spelling suggestions and the printed rerun command.
 class WordsOfTheCommandLineTest {
 
     @Test

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Claims that students hand in are asked of wrong protocols and of right ones.
+/// Tests the grading of submitted claims against correct and faulty protocols.
 class ClaimsCheckTest {
 
     private static final String HANDOUT =
@@ -130,7 +130,7 @@ class ClaimsCheckTest {
     void eachBugThatAClaimNoticesGivesItsShare() throws IOException {
         var outcome = outcome(ONE_HOLDER);
         assertEquals(5, outcome.of(10), outcome::toString);
-        assertEquals("1 of 2 bugs are noticed.", outcome.message());
+        assertEquals("The claims detect 1 of 2 bugs.", outcome.message());
         assertEquals("How often may it be passed on?", outcome.hint());
         assertEquals(
                 List.of("  noticed  keeps-it, by One", "  missed   for-ever"), outcome.detail());
@@ -142,7 +142,10 @@ class ClaimsCheckTest {
         var outcome = outcome(never);
         assertEquals(0, outcome.of(10));
         assertTrue(
-                outcome.message().startsWith("Of a right protocol it says: Violated: One"),
+                outcome.message()
+                        .startsWith(
+                                "The claims must hold for a correct protocol, but the result is:"
+                                        + " Violated: One"),
                 outcome::message);
         assertFalse(outcome.detail().isEmpty());
     }
@@ -152,13 +155,18 @@ class ClaimsCheckTest {
         var outcome = outcome(ONE_HOLDER, Plan.DEFAULT.withMaxStates(2));
         assertEquals(0, outcome.of(10));
         assertTrue(
-                outcome.message().startsWith("Of a right protocol it says: No violation"),
+                outcome.message()
+                        .startsWith(
+                                "The claims must hold for a correct protocol, but the result is: No"
+                                        + " violation"),
                 outcome::message);
     }
 
     @Test
     void claimsAreNeededAndTheRestIsTheCourses() throws IOException {
-        assertEquals("There is no claim in it.", outcome("public interface MyClaims {}").message());
+        assertEquals(
+                "The submission declares no claims.",
+                outcome("public interface MyClaims {}").message());
         // The line that a bug changes may stand in a submission, too.
         var copied =
                 ONE_HOLDER.replace(

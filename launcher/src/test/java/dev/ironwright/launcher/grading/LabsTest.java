@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 
-/// The labs of weeks 3, 4, 7, 8 and 9: a solution has all points, and each mistake of which a lesson warns
-/// costs those of the level that finds it.
+/// Tests that the labs of weeks 3, 4, 7, 8 and 9 give their solutions full marks, and deduct
+/// points for each bug that the lessons describe.
 class LabsTest {
 
     private static final int MOST_STATES = 200_000;

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/// The first lab: its solution has all points, and each mistake costs those of the level that finds it.
+/// Tests that the lock lab gives its solution full marks and deducts points for each bug.
 class LockLabTest {
 
     @Test
@@ -54,7 +54,7 @@ class LockLabTest {
         var outcomes = lab.outcomes(lab.with("self.turn() == bounds.lastTurn()", "false"));
         assertTrue(outcomes.stream().allMatch(each -> each.verdict().equals("holds-within")));
         var first = outcomes.getFirst().message();
-        assertTrue(first.endsWith("stopped at --max-depth 200."), first);
+        assertTrue(first.endsWith("stopped at --max-depth 200. This is not a proof."), first);
     }
 
     @Test
@@ -74,9 +74,9 @@ class LockLabTest {
             delimiter = '|',
             textBlock =
                     """
-                    record Few(At<LockLab.Host> h) implements Constraint { public boolean holds() { return h.state().turn() < 3; } } | HandOver.java: Few is a Constraint, which would leave out states: only the course has those
-                    record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would allow a standstill: only the course has those
-                    interface Invariant { boolean holds(); } | OneHolder means something else beside HandOver.java: a name there hides one that it uses
+                    record Few(At<LockLab.Host> h) implements Constraint { public boolean holds() { return h.state().turn() < 3; } } | HandOver.java: Few is a Constraint, which would prune states; remove it from the submission
+                    record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would hide a deadlock; remove it from the submission
+                    interface Invariant { boolean holds(); } | a name used by the course's OneHolder is shadowed by a declaration in HandOver.java; rename that declaration
                     """)
     void whatWouldChangeTheMeaningOfHoldsIsRefused(String record, String reason)
             throws IOException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 
-/// The second lab: its solution has all points, and each mistake costs those of the level that finds it.
+/// Tests that the Paxos lab gives its solution full marks and deducts points for each bug.
 class PaxosLabTest {
 
     @Test

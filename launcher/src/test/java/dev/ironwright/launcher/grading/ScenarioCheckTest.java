@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Scenarios that students hand in: answers to questions, and executions that show a bug.
+/// Tests the grading of submitted scenarios: answers to questions, and counterexamples.
 class ScenarioCheckTest {
 
     private static final String LAB =
@@ -78,7 +78,7 @@ class ScenarioCheckTest {
         var some = answered("host0.held == false", "host1.epoch == 1");
         var outcome = outcomes("explain.scenario", some).getFirst();
         assertEquals(3, outcome.of(10));
-        assertEquals("1 of 3 answers are right.", outcome.message());
+        assertEquals("1 of 3 answers are correct.", outcome.message());
         assertEquals("Which epoch did the transfer name?", outcome.hint());
         assertEquals(
                 List.of(
@@ -86,7 +86,9 @@ class ScenarioCheckTest {
                         "  wrong  host1.epoch == 1",
                         "  open   host0.held"),
                 outcome.detail());
-        assertEquals("It is incomplete.", outcomes("explain.scenario", all).get(1).message());
+        assertEquals(
+                "The submission is incomplete.",
+                outcomes("explain.scenario", all).get(1).message());
     }
 
     @Test
@@ -109,10 +111,10 @@ class ScenarioCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    host0: Grant; host1: Accept <- host0 Transfer; check: violates MutualExclusion | 5 | It shows that MutualExclusion is false.
-                    host0: Grant; host1: Accept <- host0 Transfer                                  | 5 | It shows that MutualExclusion is false.
-                    host0: Grant                                                                   | 0 | It does not show that MutualExclusion is false.
-                    host1: Grant; check: violates MutualExclusion                                  | 0 | The execution is not possible.
+                    host0: Grant; host1: Accept <- host0 Transfer; check: violates MutualExclusion | 5 | The scenario violates MutualExclusion, as required.
+                    host0: Grant; host1: Accept <- host0 Transfer                                  | 5 | The scenario violates MutualExclusion, as required.
+                    host0: Grant                                                                   | 0 | The scenario must violate MutualExclusion, but does not.
+                    host1: Grant; check: violates MutualExclusion                                  | 0 | The model does not allow this execution.
                     """)
     void anExecutionShowsThatAClaimIsFalse(String lines, int points, String message)
             throws IOException {

@@ -3,12 +3,12 @@ package dev.ironwright.protocols.generator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.internal.JavaCommand;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.Server;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The compiled server classes of a protocol, ready to start in child JVMs.
@@ -39,15 +38,12 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                 Stream.concat(
                                 places.stream().map(place -> place.toAbsolutePath().toString()),
                                 Stream.of(System.getProperty("java.class.path")))
-                        .collect(Collectors.joining(File.pathSeparator));
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:+UseSerialGC",
-                "-cp",
+                        .toList();
+        return JavaCommand.of(
+                List.of("-XX:+UseSerialGC"),
                 path,
                 Server.class.getName(),
-                code.getClass().getName());
+                List.of(code.getClass().getName()));
     }
 
     /// Returns these servers with a custom implementation of the protocol's extension

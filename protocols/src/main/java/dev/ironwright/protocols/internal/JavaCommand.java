@@ -1,0 +1,23 @@
+package dev.ironwright.protocols.internal;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Builds the command line of a child JVM that uses the current Java installation.
+public final class JavaCommand {
+    private JavaCommand() {}
+
+    /// Returns the command line, with native access enabled for the class path.
+    public static List<String> of(
+            List<String> options, List<String> classPath, String mainClass, List<String> args) {
+        var command = new ArrayList<String>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("--enable-native-access=ALL-UNNAMED");
+        command.addAll(options);
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
+        command.addAll(args);
+        return List.copyOf(command);
+    }
+}
