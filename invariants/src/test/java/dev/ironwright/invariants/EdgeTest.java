@@ -12,7 +12,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;

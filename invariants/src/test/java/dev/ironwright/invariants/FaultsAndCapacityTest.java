@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.scenario.MoveWriter;

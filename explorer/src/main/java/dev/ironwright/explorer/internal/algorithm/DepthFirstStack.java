@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.internal.algorithm;
 
-import dev.ironwright.explorer.search.PredecessorLookup;
+import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.search.StateSink;
 import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.DepthMap;

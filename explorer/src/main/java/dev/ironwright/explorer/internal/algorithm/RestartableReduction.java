@@ -1,10 +1,10 @@
 package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.SymmetryUse;
+import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.Paths;
-import dev.ironwright.explorer.search.PredecessorLookup;
 import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;

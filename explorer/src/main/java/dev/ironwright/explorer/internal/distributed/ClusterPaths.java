@@ -1,11 +1,11 @@
 package dev.ironwright.explorer.internal.distributed;
 
 import dev.ironwright.explorer.cluster.LevelTask;
+import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.Paths;
-import dev.ironwright.explorer.search.PredecessorLookup;
 import dev.ironwright.explorer.search.StateSink;
 import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.FingerprintSet;

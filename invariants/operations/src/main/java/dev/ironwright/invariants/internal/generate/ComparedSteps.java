@@ -5,7 +5,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Monitors;
 import dev.ironwright.invariants.report.Mood;

@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Monitors;
 import dev.ironwright.protocols.model.Instance;

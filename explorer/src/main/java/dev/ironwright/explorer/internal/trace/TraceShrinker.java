@@ -1,9 +1,10 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.trace;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.internal.trace.Paths.Path;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.search.Paths.Path;
+import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 

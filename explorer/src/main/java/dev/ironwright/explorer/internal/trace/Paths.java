@@ -1,10 +1,12 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.trace;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.search.Findings;
+import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.Predecessor;
 import dev.ironwright.explorer.tables.Arrival;

@@ -1,6 +1,7 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.trace;
 
 import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 

@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.simulation;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 
@@ -6,8 +6,13 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
+import dev.ironwright.explorer.internal.trace.ExecutionEnd;
+import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.internal.trace.Paths.Path;
+import dev.ironwright.explorer.internal.trace.TraceShrinker;
 import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.search.Paths.Path;
+import dev.ironwright.explorer.search.InitialStateFilter;
+import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;

@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.trace;
 
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Row;

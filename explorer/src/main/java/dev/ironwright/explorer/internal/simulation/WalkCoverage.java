@@ -1,4 +1,4 @@
-package dev.ironwright.explorer.search;
+package dev.ironwright.explorer.internal.simulation;
 
 import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.explorer.rows.Event;

@@ -1,0 +1,5 @@
+/// Checks claims on random executions instead of searching exhaustively. Start at [RandomWalks].
+@NullMarked
+package dev.ironwright.explorer.internal.simulation;
+
+import org.jspecify.annotations.NullMarked;

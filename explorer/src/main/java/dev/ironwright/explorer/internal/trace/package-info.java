@@ -1,0 +1,5 @@
+/// Reconstructs, shortens and simplifies counterexample traces. Start at [Paths].
+@NullMarked
+package dev.ironwright.explorer.internal.trace;
+
+import org.jspecify.annotations.NullMarked;
