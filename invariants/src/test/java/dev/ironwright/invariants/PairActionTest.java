@@ -163,6 +163,6 @@ class PairActionTest {
                 assertThrows(
                         MistakeException.class,
                         () -> Model.of(Alone.class).within(Map.of(), Optional.empty()));
-        assertTrue(refused.mistake().what().contains("state=Nobody"), refused.mistake().what());
+        assertTrue(refused.mistake().what().contains("state Nobody"), refused.mistake().what());
     }
 }
