@@ -75,7 +75,8 @@ final class ClientDeliveries {
                 return number.longValue();
             }
         }
-        throw new IllegalArgumentException("a client request has no number");
+        throw new IllegalArgumentException(
+                "a client request has no numeric component to use as its sequence number");
     }
 
     private static DifferenceException difference(Request request, String problem) {
