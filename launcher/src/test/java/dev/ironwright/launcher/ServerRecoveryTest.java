@@ -278,6 +278,7 @@ class ServerRecoveryTest {
             assertEquals("1", cluster.ask("get a"));
             cluster.ask("put a 2");
             assertEquals("2", cluster.ask("get a"));
+            assertEquals("2", cluster.askLosingFirstReply("get a"));
         }
     }
 

@@ -120,8 +120,20 @@ final class SteppedCluster implements AutoCloseable {
         }
     }
 
+    /// Sends a request, discards the replies to it, and returns the reply to a retry.
+    String askLosingFirstReply(String request) {
+        session.ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        run(20);
+        replies.clear();
+        return awaitReply(request);
+    }
+
     String ask(String request) {
         session.ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        return awaitReply(request);
+    }
+
+    private String awaitReply(String request) {
         for (int turn = 1; turn < 3000; turn++) {
             run(1);
             while (!replies.isEmpty()) {

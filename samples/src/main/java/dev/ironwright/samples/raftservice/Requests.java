@@ -58,6 +58,13 @@ public interface Requests {
         /// A read needs no log entry, but a majority must confirm the leader.
         private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
+            // Without peers, no response to a round will trigger another reply to a retry.
+            if (self.leader().others().isEmpty()
+                    && self.knowsWhatIsCommitted()
+                    && self.leader().isReading(in.source(), number)) {
+                var value = Command.ofRead(key).execute(self.store().values()).result();
+                return to(self).send(in.source(), new Reply(number, value));
+            }
             if (self.leader().isReading(in.source(), number)) return stay();
             var next = self.leader().reading(in.source(), number, key);
             return Leading.settle(self.with(next), at);
