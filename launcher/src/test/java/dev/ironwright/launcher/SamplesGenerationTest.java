@@ -260,7 +260,7 @@ class SamplesGenerationTest {
     void sharedVariablesAreRefusedByName(String name) {
         var loaded = Loader.load(name);
         var refused = assertThrows(GenerationException.class, () -> Generator.generate(loaded));
-        assertTrue(refused.getMessage().contains("action="), refused::getMessage);
+        assertTrue(refused.getMessage().contains(": action "), refused::getMessage);
     }
 
     @Test

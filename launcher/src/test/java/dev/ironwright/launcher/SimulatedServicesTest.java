@@ -227,7 +227,8 @@ class SimulatedServicesTest {
                                 run(Service.RAFT_SERVICE, seed, Flaw.LATE_WRITES);
                             }
                         });
-        assertTrue(failure.getMessage().startsWith("seed="), failure.getMessage());
+        assertTrue(
+                failure.getMessage().startsWith("the simulation with seed "), failure.getMessage());
     }
 
     /// A fault of the protocol itself, which the right model does not have.
@@ -251,7 +252,7 @@ class SimulatedServicesTest {
                             }
                         });
         var message = failure.getMessage();
-        assertTrue(message.startsWith("seed="), message);
+        assertTrue(message.startsWith("the simulation with seed "), message);
         var steps = message.substring(message.lastIndexOf(' ') + 1);
         var conform = Run.of("conform", steps, "--set", "clients=get x,get x,get x");
         assertEquals(17, conform.exit(), () -> conform.out() + conform.err());

@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-import dev.ironwright.explorer.search.RandomWalks;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.liveness.Liveness;

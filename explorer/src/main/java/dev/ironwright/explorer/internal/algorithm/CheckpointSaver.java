@@ -117,7 +117,7 @@ final class CheckpointSaver implements AutoCloseable {
         chunk.get(0, state, tables.slots());
         if (identity == Identity.FINGERPRINT && tables.fingerprint(state) != chunk.fingerprint(0)) {
             throw CheckpointErrors.damaged(
-                    "the journal does not match the saved states in" + wanted.folder());
+                    "the journal does not match the saved states in " + wanted.folder());
         }
     }
 

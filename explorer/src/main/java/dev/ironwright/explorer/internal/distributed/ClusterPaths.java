@@ -60,7 +60,7 @@ public final class ClusterPaths implements PredecessorLookup {
                             .orElseThrow(() ->
                                     new IllegalStateException(
                                             "the level files contain no state with"
-                                                    + " fingerprint"
+                                                    + " fingerprint "
                                                     + Long.toHexString(state)));
         }
         int index = (int) at;
