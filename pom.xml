@@ -45,7 +45,7 @@
     <module>invariants/operations</module>
     <module>invariants/junit</module>
     <module>samples</module>
-    <module>explorer/benchmarks</module>
+    <module>launcher/benchmarks</module>
     <module>workbench-ui</module>
     <module>launcher</module>
   </modules>

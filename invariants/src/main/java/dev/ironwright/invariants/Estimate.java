@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Shares;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.analysis.Parts;
+import dev.ironwright.explorer.analysis.ValueCounts;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
@@ -88,7 +88,7 @@ public record Estimate(
                 report.census(),
                 report.verdict() instanceof Verdict.Holds,
                 report.remarks().forecast(),
-                Parts.of(tables),
+                ValueCounts.of(tables),
                 contributions(factors),
                 Mentions.unmentioned(instance));
     }

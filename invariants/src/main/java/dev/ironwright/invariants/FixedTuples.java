@@ -7,7 +7,7 @@ import dev.ironwright.invariants.FixedTuple.Asked;
 import dev.ironwright.invariants.FixedTuple.Part;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
-import dev.ironwright.invariants.claims.Places;
+import dev.ironwright.invariants.claims.ObservedParts;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 
@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 public final class FixedTuples {
 
     private final Tables tables;
-    private final Places places;
+    private final ObservedParts places;
 
     public FixedTuples(Tables tables) {
         this.tables = tables;
-        places = new Places(tables);
+        places = new ObservedParts(tables);
     }
 
     /// Returns one tuple for each combination of hosts, values and packets that were ever sent.

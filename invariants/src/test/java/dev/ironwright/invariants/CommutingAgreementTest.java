@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.reference.RandomProtocol;
-import dev.ironwright.explorer.search.Commuting;
+import dev.ironwright.explorer.search.SleepSets;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Network;
@@ -61,7 +61,7 @@ class CommutingAgreementTest {
 
     private static void assertAgreement(Network network, long seed) {
         var instance = instance(seed, network);
-        assertTrue(new Commuting(new Tables(instance)).possible());
+        assertTrue(new SleepSets(new Tables(instance)).possible());
         Agreement.on(instance, plan(seed));
     }
 

@@ -80,7 +80,7 @@ class ConformTest {
         var file = folder.resolve("Longest.java");
         Files.writeString(file, LONGEST);
         var launched =
-                Launched.of(
+                CommandProcess.of(
                         List.of(
                                 "run",
                                 "iron-rsl",

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.InductionViewModel;
-import dev.ironwright.workbench.claims.Reason;
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Samples;
+import dev.ironwright.workbench.sampling.Analyses;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 
@@ -41,7 +41,7 @@ class FrontEndAgreementTest {
                     thrown -> {
                         throw new AssertionError(thrown);
                     });
-    private final Samples samples = new Samples(threads);
+    private final Analyses samples = new Analyses(threads);
 
     @ParameterizedTest
     @CsvSource({
@@ -66,7 +66,7 @@ class FrontEndAgreementTest {
         var shown = banner.headline() + " " + banner.detail();
         assertTrue(shown.startsWith(spec + " · " + terminal.verdict()), shown);
         assertEquals(warnings(terminal), banner.warnings().lines().toList());
-        assertEquals(terminal.exit() == 0, banner.mood() == Mood.GOOD);
+        assertEquals(terminal.exit() == 0, banner.mood() == Severity.GOOD);
         assertTrue(!mustWarn || !banner.warnings().isEmpty());
     }
 
@@ -115,7 +115,7 @@ class FrontEndAgreementTest {
                 .decide(new Subject("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
         var done = (InductionViewModel.State.Done) claims.induction().stateProperty().get();
         assertAgrees(
-                Reason.of(done.subject(), new InductionDocument(done.report()).summary()),
+                ReportLine.of(done.subject(), new InductionDocument(done.report()).summary()),
                 Run.of(
                         "induct",
                         "lock",
@@ -127,8 +127,8 @@ class FrontEndAgreementTest {
                         "1"));
     }
 
-    private static void assertAgrees(List<Reason> window, Run terminal) {
-        var lines = window.stream().map(Reason::text).toList();
+    private static void assertAgrees(List<ReportLine> window, Run terminal) {
+        var lines = window.stream().map(ReportLine::text).toList();
         var shown = ExpectedReportsTest.withoutMeasurements(String.join(" ", lines));
         var verdict = ExpectedReportsTest.withoutMeasurements(terminal.verdict());
         assertTrue(!verdict.isEmpty() && shown.startsWith(verdict), shown + "\n" + terminal);

@@ -35,7 +35,7 @@ class FullDiskTest {
                         "--format",
                         "json");
         assertStopped(full);
-        var whole = Launched.of(List.of("resume", saved)).run();
+        var whole = CommandProcess.of(List.of("resume", saved)).run();
         assertEquals(0, whole.exit(), whole.out());
         assertEquals(50_816, whole.json().get("distinctStates").getAsLong());
         assertEquals(402_306, whole.json().get("generatedStates").getAsLong());
@@ -63,6 +63,6 @@ class FullDiskTest {
     }
 
     private static Run little(String... words) throws IOException, InterruptedException {
-        return Launched.of(LITTLE, List.of(words)).run();
+        return CommandProcess.of(LITTLE, List.of(words)).run();
     }
 }

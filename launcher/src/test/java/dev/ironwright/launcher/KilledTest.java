@@ -67,13 +67,13 @@ class KilledTest {
     }
 
     /// Begins the search, or goes on with it once there is a checkpoint.
-    private static Launched start(Path home) throws IOException {
+    private static CommandProcess start(Path home) throws IOException {
         if (Files.exists(home.resolve("manifest"))) {
-            return Launched.of(List.of("resume", home.toString()));
+            return CommandProcess.of(List.of("resume", home.toString()));
         }
         var words = new ArrayList<>(List.of("check"));
         words.addAll(ASKED);
         words.addAll(List.of("--checkpoint", home.toString(), "--every", "50ms"));
-        return Launched.of(words);
+        return CommandProcess.of(words);
     }
 }

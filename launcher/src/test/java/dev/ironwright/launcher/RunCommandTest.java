@@ -74,7 +74,7 @@ class RunCommandTest {
     @Test
     void serversEndWithTheLauncher() throws Exception {
         var launched =
-                Launched.of(
+                CommandProcess.of(
                         List.of("run", "lock", "--transport", "udp", "--log", folder.toString()));
         try (var out = launched.process().inputReader()) {
             var line = out.readLine();

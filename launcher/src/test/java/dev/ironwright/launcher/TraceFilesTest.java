@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.itf.Origin;
-import dev.ironwright.invariants.itf.Replay;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
@@ -71,8 +71,8 @@ class TraceFilesTest {
         var text = ItfFile.text(ItfTrace.json(origin, TraceTree.of(trace, instance)));
         var file = ItfFile.read(text);
         assertEquals(Optional.of("violated Claim"), file.verdict());
-        var answer = new Replay(instance).follow(file.story());
-        var accepted = assertInstanceOf(Replay.Answer.Accepted.class, answer);
+        var answer = new ItfReplay(instance).follow(file.story());
+        var accepted = assertInstanceOf(ItfReplay.Answer.Accepted.class, answer);
         assertEquals(trace, accepted.trace());
     }
 

@@ -9,7 +9,7 @@ import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionRequest;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.model.Model;
@@ -66,7 +66,7 @@ class InductionTest {
                 new InductionRequest(
                         invariants,
                         List.of(properties),
-                        Limits.DEFAULT,
+                        InductionLimits.DEFAULT,
                         Plan.DEFAULT.withWorkers(1)),
                 new Control(),
                 Induction.Listener.SILENT);

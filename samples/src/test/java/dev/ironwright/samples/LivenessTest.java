@@ -8,11 +8,11 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ChainReport;
 import dev.ironwright.invariants.liveness.LinkReport;
 import dev.ironwright.invariants.liveness.Liveness;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.protocols.loader.Loader;
 
 import org.jspecify.annotations.Nullable;
@@ -133,7 +133,7 @@ class LivenessTest {
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
     void aChainThatIsBrokenMayClaimWhatIsTrue(String model) {
         var claim = check(model, "").claims().getFirst();
-        assertTrue(claim.answer() instanceof BehaviourAnswer.Broken);
+        assertTrue(claim.answer() instanceof LivenessVerdict.Broken);
     }
 
     @Test

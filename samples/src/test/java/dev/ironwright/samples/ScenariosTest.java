@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Replay;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
@@ -40,7 +40,7 @@ class ScenariosTest {
         return Library.builtIn().entries().stream().flatMap(entry -> entry.scenarios().stream());
     }
 
-    private static Replayed replayed(Scenario scenario) {
+    private static ReplayResult replayed(Scenario scenario) {
         var loaded = Loader.load(scenario.model());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
         return new Replay(scenario.instance(loaded.model(), suggested)).follow(scenario);

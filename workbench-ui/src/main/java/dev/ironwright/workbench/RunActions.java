@@ -4,8 +4,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.ClaimActions.Attempt;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Samples;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.sampling.Analyses;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,10 +19,10 @@ public final class RunActions {
                     + " bug hunt first.";
 
     private final WorkbenchViewModel window;
-    private final Samples samples;
+    private final Analyses samples;
     private final Attempt attempt;
 
-    RunActions(WorkbenchViewModel window, Samples samples, Attempt attempt) {
+    RunActions(WorkbenchViewModel window, Analyses samples, Attempt attempt) {
         this.window = window;
         this.samples = samples;
         this.attempt = attempt;

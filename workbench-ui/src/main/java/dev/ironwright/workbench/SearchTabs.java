@@ -2,7 +2,7 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.invariants.report.diagram.Exported;
 import dev.ironwright.workbench.machine.MachineView;
-import dev.ironwright.workbench.sampling.SamplingTabs;
+import dev.ironwright.workbench.sampling.AnalysisTabs;
 
 import javafx.scene.control.Tab;
 
@@ -16,19 +16,19 @@ final class SearchTabs {
     static Tab[] of(WorkbenchViewModel model, Commands commands, Consumer<Exported<?>> save) {
         var samples = model.samples();
         return new Tab[] {
-            SamplingTabs.size(samples.size(), commands.runs().estimate(), model::openTrace),
-            SamplingTabs.walks(
+            AnalysisTabs.size(samples.size(), commands.runs().estimate(), model::openTrace),
+            AnalysisTabs.walks(
                     samples.walks(), samples.form(), commands.runs().walk(), model::openTrace),
             machine(model, save),
-            SamplingTabs.mutants(
+            AnalysisTabs.mutants(
                     samples.mutants(), commands.modelCommands().mutate(), model::openTrace),
-            SamplingTabs.code(samples.code(), commands.modelCommands().generate(), model::openTrace)
+            AnalysisTabs.code(samples.code(), commands.modelCommands().generate(), model::openTrace)
         };
     }
 
     /// The atomic steps of a trace, which stand beside it.
     static Tab steps(WorkbenchViewModel model, Commands commands) {
-        return SamplingTabs.steps(
+        return AnalysisTabs.steps(
                 model.samples().steps(), commands.modelCommands().reduce(), model::openTrace);
     }
 

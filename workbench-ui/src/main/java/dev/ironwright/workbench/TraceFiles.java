@@ -2,9 +2,9 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.itf.Origin;
-import dev.ironwright.invariants.itf.Replay;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.Execution;
 import dev.ironwright.invariants.report.diagram.FileFormats;
@@ -20,8 +20,8 @@ import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Choosers;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.DisplayedTrace;
-import dev.ironwright.workbench.trace.DisplayedTrace.Ending;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.Ending;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -183,8 +183,8 @@ public final class TraceFiles {
                                                 + " saved by Ironwright."));
         var loaded = opener.open(spec, stored.classPath());
         var instance = loaded.model().within(stored.settings(), stored.foundOver());
-        if (!(new Replay(instance).follow(stored.story())
-                instanceof Replay.Answer.Accepted(var trace))) {
+        if (!(new ItfReplay(instance).follow(stored.story())
+                instanceof ItfReplay.Answer.Accepted(var trace))) {
             throw new IllegalArgumentException(
                     ("The model %s cannot replay this trace. Run ./ironwright trace %s"
                                     + " to find the mismatch.")

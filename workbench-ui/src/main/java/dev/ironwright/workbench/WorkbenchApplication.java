@@ -70,11 +70,11 @@ public final class WorkbenchApplication extends Application {
         workbench.install(scene);
         stage.setScene(scene);
         title(stage, model);
-        new WindowPlace(settings).restore(stage);
+        new WindowBounds(settings).restore(stage);
         workbench.guard(
                 stage,
                 () -> {
-                    new WindowPlace(settings).remember(stage);
+                    new WindowBounds(settings).remember(stage);
                     model.run().stop();
                     model.cluster().close();
                 });

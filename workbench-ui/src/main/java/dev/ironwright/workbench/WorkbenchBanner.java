@@ -9,7 +9,7 @@ import dev.ironwright.workbench.run.BannerView;
 import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.SourceView;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.Optional;
 

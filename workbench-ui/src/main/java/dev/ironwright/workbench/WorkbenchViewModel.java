@@ -17,7 +17,7 @@ import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.sampling.Samples;
+import dev.ironwright.workbench.sampling.Analyses;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
@@ -25,8 +25,8 @@ import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.source.Recovery;
 import dev.ironwright.workbench.source.SourceViewModel;
 import dev.ironwright.workbench.source.Unsaved;
-import dev.ironwright.workbench.trace.DisplayedTrace;
 import dev.ironwright.workbench.trace.TraceViewModel;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -70,11 +70,11 @@ public final class WorkbenchViewModel {
     private final ManualExploration manualExploration;
     private final QuestionsViewModel questions = new QuestionsViewModel();
     private final Readiness readiness;
-    private final Saving saving;
+    private final SaveActions saving;
     private final TraceFiles traceFiles;
     private final DrawingFiles drawings;
     private final ClaimActions claiming;
-    private final Samples samples;
+    private final Analyses samples;
     private final RunActions runs;
     private final ObjectBinding<Optional<Banner>> situation;
 
@@ -92,7 +92,7 @@ public final class WorkbenchViewModel {
         explore = new ExploreViewModel(services, threads, outputs);
         new DiagramSource(explore.diagrams()).search(run);
         saving =
-                new Saving(
+                new SaveActions(
                         this, source, outputs, Recovery.beside(settings.folder(), source, threads));
         drawings = new DrawingFiles(outputs, notices, threads);
         traceFiles = new TraceFiles(this, services.opener(), outputs, threads);
@@ -118,9 +118,9 @@ public final class WorkbenchViewModel {
                         this,
                         new ExplorationUpdate(explore, services.explore(), threads),
                         this::with);
-        samples = new Samples(threads);
+        samples = new Analyses(threads);
         runs = new RunActions(this, samples, this::with);
-        situation = new BannerText(page, run, trace, claims, title).words();
+        situation = new PageBanner(page, run, trace, claims, title).words();
         claiming =
                 new ClaimActions(
                         claims, source, form, explore.huntingProperty(), this::unready, this::with);
@@ -212,7 +212,7 @@ public final class WorkbenchViewModel {
         return questions;
     }
 
-    public Saving saving() {
+    public SaveActions saving() {
         return saving;
     }
 
@@ -271,7 +271,7 @@ public final class WorkbenchViewModel {
         return runs;
     }
 
-    public Samples samples() {
+    public Analyses samples() {
         return samples;
     }
 

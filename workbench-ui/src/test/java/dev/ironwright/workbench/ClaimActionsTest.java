@@ -3,10 +3,10 @@ package dev.ironwright.workbench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.Outcome;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.claims.ClaimVerdict;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Settings;
@@ -28,11 +28,11 @@ class ClaimActionsTest {
         open("lock");
         window.claiming().checkAll();
         assertEquals(1, searches.size());
-        assertEquals(Outcome.NOT_ASKED, outcome("EveryHostGetsTheLock"), "it is not fair");
+        assertEquals(ClaimVerdict.NOT_ASKED, outcome("EveryHostGetsTheLock"), "it is not fair");
         assertTrue(
                 rows().stream().filter(row -> row.finding().outcome().good()).count() == 10,
                 this::told);
-        assertEquals(Mood.GOOD, window.situation().get().orElseThrow().mood());
+        assertEquals(Severity.GOOD, window.situation().get().orElseThrow().mood());
     }
 
     @Test
@@ -41,10 +41,10 @@ class ClaimActionsTest {
         window.claiming().checkAll();
         assertEquals(8, searches.size(), searches::toString);
         assertTrue(searches.stream().skip(1).noneMatch(it -> it.contains("LockedWasTransferred")));
-        assertEquals(Outcome.VIOLATED, outcome("LockedWasTransferred"));
-        assertEquals(Outcome.HOLDS, outcome("MutualExclusion"));
-        assertEquals(Outcome.REACHED, outcome("LastHostHolds"));
-        assertEquals(Mood.BAD, window.situation().get().orElseThrow().mood());
+        assertEquals(ClaimVerdict.VIOLATED, outcome("LockedWasTransferred"));
+        assertEquals(ClaimVerdict.HOLDS, outcome("MutualExclusion"));
+        assertEquals(ClaimVerdict.REACHED, outcome("LastHostHolds"));
+        assertEquals(Severity.BAD, window.situation().get().orElseThrow().mood());
     }
 
     @Test
@@ -53,7 +53,7 @@ class ClaimActionsTest {
         window.form().options().maxStatesProperty().set("2");
         window.claiming().checkAll();
         assertEquals(1, searches.size());
-        assertEquals(Outcome.UNKNOWN, outcome("MutualExclusion"));
+        assertEquals(ClaimVerdict.UNKNOWN, outcome("MutualExclusion"));
     }
 
     @Test
@@ -65,7 +65,7 @@ class ClaimActionsTest {
         assertEquals(
                 "./ironwright check lock --property MutualExclusion --deadlock off",
                 evidence.subject().command());
-        assertEquals(Outcome.NOT_ASKED, outcome("PastIsPast"));
+        assertEquals(ClaimVerdict.NOT_ASKED, outcome("PastIsPast"));
     }
 
     @Test
@@ -74,11 +74,11 @@ class ClaimActionsTest {
         window.claiming().checkAll();
         window.form().options().maxStatesProperty().set("2");
         window.start();
-        assertEquals(Outcome.HOLDS, outcome("MutualExclusion"));
+        assertEquals(ClaimVerdict.HOLDS, outcome("MutualExclusion"));
         window.form().options().maxStatesProperty().set("2");
         window.form().bounds().fieldsProperty().get().getFirst().textProperty().set("2");
         window.start();
-        assertEquals(Outcome.UNKNOWN, outcome("MutualExclusion"));
+        assertEquals(ClaimVerdict.UNKNOWN, outcome("MutualExclusion"));
     }
 
     private WorkbenchViewModel window() {
@@ -99,7 +99,7 @@ class ClaimActionsTest {
                         real.explore(),
                         real.cluster());
         return new WorkbenchViewModel(
-                counting, Settings.inMemory(), Hands.atOnce(), new NoticesViewModel());
+                counting, Settings.inMemory(), ManualExecutors.atOnce(), new NoticesViewModel());
     }
 
     private void open(String spec) {
@@ -115,7 +115,7 @@ class ClaimActionsTest {
         return rows().stream().filter(row -> row.name().equals(claim)).findFirst().orElseThrow();
     }
 
-    private Outcome outcome(String claim) {
+    private ClaimVerdict outcome(String claim) {
         return row(claim).finding().outcome();
     }
 

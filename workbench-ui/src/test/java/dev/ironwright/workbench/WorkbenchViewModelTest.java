@@ -11,7 +11,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.bounds.BoundField;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
@@ -31,7 +31,7 @@ import java.util.Map;
 
 class WorkbenchViewModelTest {
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private final NoticesViewModel notices = new NoticesViewModel();
     private Report report = Relays.report(Relays.violated());
     private final WorkbenchViewModel window =

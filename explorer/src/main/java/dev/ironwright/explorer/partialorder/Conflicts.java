@@ -121,12 +121,16 @@ final class Conflicts {
             return true;
         }
 
-        private boolean similar(Cell later, Cell now) {
+        private boolean similar(LocalOutcomes later, LocalOutcomes now) {
             return !later.fails() && later.moves().size() == now.moves().size();
         }
 
         /// True when `a` and then `afterA` is as good as `b` and then `afterB`.
-        private boolean same(Cell.Move a, Cell.Move afterA, Cell.Move b, Cell.Move afterB) {
+        private boolean same(
+                LocalOutcomes.Move a,
+                LocalOutcomes.Move afterA,
+                LocalOutcomes.Move b,
+                LocalOutcomes.Move afterB) {
             if (afterA.next() != afterB.next()) {
                 return false;
             }
@@ -137,11 +141,11 @@ final class Conflicts {
             return together(a, afterA).equals(together(b, afterB));
         }
 
-        private boolean alike(Cell.Move now, Cell.Move later) {
+        private boolean alike(LocalOutcomes.Move now, LocalOutcomes.Move later) {
             return now.seen() == later.seen() && now.label().equals(later.label());
         }
 
-        private ImmutableIntArray together(Cell.Move first, Cell.Move then) {
+        private ImmutableIntArray together(LocalOutcomes.Move first, LocalOutcomes.Move then) {
             return graph.sends().together(first.sends(), then.sends());
         }
     }

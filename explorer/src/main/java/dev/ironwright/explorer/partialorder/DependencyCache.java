@@ -62,7 +62,7 @@ final class DependencyCache {
         return first;
     }
 
-    private static boolean leadsToSending(HostGraph at, Cell.Move move, int packet) {
+    private static boolean leadsToSending(HostGraph at, LocalOutcomes.Move move, int packet) {
         return move.sends().contains(packet) || at.everSent(move.next()).get(packet);
     }
 }

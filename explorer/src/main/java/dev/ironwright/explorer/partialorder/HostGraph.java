@@ -20,7 +20,7 @@ final class HostGraph {
     private final List<Element> elements;
     private final StateEquivalence equivalence;
     private final Map<Object, Integer> ids = new HashMap<>();
-    private final @Nullable Cell[][] cells;
+    private final @Nullable LocalOutcomes[][] cells;
     private final BitSet[] able;
     private final int[] component;
     private final Ahead[] ahead;
@@ -36,13 +36,13 @@ final class HostGraph {
     HostGraph(
             List<Object> states,
             List<Element> elements,
-            List<Map<Integer, Cell>> filled,
+            List<Map<Integer, LocalOutcomes>> filled,
             List<BitSet> answers,
             StateEquivalence equivalence) {
         this.equivalence = equivalence;
         this.states = List.copyOf(states);
         this.elements = List.copyOf(elements);
-        cells = new Cell[states.size()][elements.size()];
+        cells = new LocalOutcomes[states.size()][elements.size()];
         able = new BitSet[states.size()];
         for (int state = 0; state < states.size(); state++) {
             ids.put(equivalence.wrap(states.get(state)), state);
@@ -108,7 +108,7 @@ final class HostGraph {
     }
 
     /// What an element does, which is [#able] to do something.
-    Cell cell(int state, int element) {
+    LocalOutcomes cell(int state, int element) {
         var cell = cells[state][element];
         if (cell == null) {
             throw new IllegalStateException(
@@ -118,7 +118,7 @@ final class HostGraph {
     }
 
     /// What an element does, or null when that is nothing.
-    @Nullable Cell cellOrNull(int state, int element) {
+    @Nullable LocalOutcomes cellOrNull(int state, int element) {
         return cells[state][element];
     }
 

@@ -59,7 +59,7 @@ final class KnownLocalSteps {
         final Map<Integer, Element> received = new HashMap<>();
 
         /// By state, and then by the packet's id, or for own actions by -1, -2, and so on.
-        final List<Map<Integer, Cell>> cells = new ArrayList<>();
+        final List<Map<Integer, LocalOutcomes>> cells = new ArrayList<>();
 
         /// What does not skip, by the same.
         final List<Map<Integer, Boolean>> answers = new ArrayList<>();
@@ -177,10 +177,10 @@ final class KnownLocalSteps {
                                 at.own.stream(),
                                 keys.stream().skip(at.own.size()).map(at.received::get))
                         .toList();
-        var cells = new ArrayList<Map<Integer, Cell>>();
+        var cells = new ArrayList<Map<Integer, LocalOutcomes>>();
         var answers = new ArrayList<BitSet>();
         for (int state = 0; state < at.states.size(); state++) {
-            var filled = new HashMap<Integer, Cell>();
+            var filled = new HashMap<Integer, LocalOutcomes>();
             var answered = new BitSet();
             for (int e = 0; e < keys.size(); e++) {
                 var cell = at.cells.get(state).get(keys.get(e));
@@ -196,8 +196,8 @@ final class KnownLocalSteps {
     }
 
     /// @param answered is not empty when some action does not skip
-    private Cell cell(int host, Object state, Element element, BitSet answered) {
-        var moves = new ArrayList<Cell.Move>();
+    private LocalOutcomes cell(int host, Object state, Element element, BitSet answered) {
+        var moves = new ArrayList<LocalOutcomes.Move>();
         try {
             for (var action : element.actions()) {
                 for (var move : answer(action.action(), state, element, host)) {
@@ -208,14 +208,14 @@ final class KnownLocalSteps {
         } catch (TooMuchException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError _) {
-            return Cell.FAILING;
+            return LocalOutcomes.FAILING;
         }
-        return new Cell(List.copyOf(moves), false);
+        return new LocalOutcomes(List.copyOf(moves), false);
     }
 
     private record Chosen(BoundAction action, Outcome.Move<?> move, Optional<Packet<?>> read) {}
 
-    private void add(List<Cell.Move> moves, int host, Object state, Chosen chosen) {
+    private void add(List<LocalOutcomes.Move> moves, int host, Object state, Chosen chosen) {
         if (chosen.move.shared().isPresent()) {
             throw new UnknownException();
         }
@@ -235,7 +235,7 @@ final class KnownLocalSteps {
         }
         int action = instance.actions().indexOf(chosen.action);
         moves.add(
-                new Cell.Move(
+                new LocalOutcomes.Move(
                         known(hosts.get(host).ids, chosen.move.next()),
                         sends.of(IntStream.of(ids)),
                         ImmutableIntArray.copyOf(

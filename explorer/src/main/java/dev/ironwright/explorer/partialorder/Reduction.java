@@ -148,7 +148,7 @@ public final class Reduction {
     }
 
     /// For one worker.
-    public Chooser chooser() {
-        return new Chooser(this);
+    public TransitionSelector chooser() {
+        return new TransitionSelector(this);
     }
 }

@@ -184,7 +184,7 @@ final class StubbornSet {
     }
 
     /// True when it sends a packet that was not there and is not taken out at once.
-    private boolean sendsNew(Cell.Move move) {
+    private boolean sendsNew(LocalOutcomes.Move move) {
         return move.sends().stream().anyMatch(this::isNew);
     }
 

@@ -44,7 +44,7 @@ final class Visibility {
 
     /// True when a state that breaks a claim or meets a goal still does after this move, wherever
     /// else in the system things stand.
-    boolean hides(int host, int state, int element, Cell.Move move) {
+    boolean hides(int host, int state, int element, LocalOutcomes.Move move) {
         return (!move.seen() || !ofStates.readsGhost())
                 && (state == move.next() || visibility.keeps(host, state, move.next()))
                 && move.sends().stream().noneMatch(p -> ofStates.readsTogether(message(p)))
@@ -52,7 +52,7 @@ final class Visibility {
     }
 
     /// True when claims about steps see nothing change in this move.
-    boolean hidesStep(int host, int state, int element, Cell.Move move) {
+    boolean hidesStep(int host, int state, int element, LocalOutcomes.Move move) {
         return !watchesSteps
                 || (!move.seen() || !ofSteps.readsGhost())
                         && (state == move.next() || !ofSteps.readsHost(host))

@@ -41,7 +41,7 @@ public class Worker {
     private final Monitor monitor;
     private final VisitedSet visited;
     private final Findings findings;
-    private final Commuting commuting;
+    private final SleepSets commuting;
     private @Nullable RowIndex index;
     private @Nullable RowIndex plain;
     final int[][] parents;
@@ -76,7 +76,7 @@ public class Worker {
         this.visited = visited;
         this.findings = findings;
         this.deadlock = deadlock;
-        commuting = new Commuting(tables);
+        commuting = new SleepSets(tables);
         watchesSteps = monitor.watchesSteps();
         commutes = commuting.possible() && !monitor.constrains();
         parents = new int[Math.clamp(PARENT_IDS / tables.width(), 1, PARENTS)][tables.width()];

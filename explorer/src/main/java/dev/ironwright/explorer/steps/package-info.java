@@ -1,5 +1,5 @@
 /// Invokes model code, detects calls that hang, and reports failures with their source
-/// location. Start at [Steps].
+/// location. Start at [ModelInvoker].
 @NullMarked
 package dev.ironwright.explorer.steps;
 

@@ -22,7 +22,7 @@ final class ChunkFile implements AutoCloseable {
     private final boolean inMemory;
 
     private ChunkFile(Path path, FileChannel channel, long end) {
-        inMemory = SpareFolder.isMemory(path);
+        inMemory = SpillFolder.isMemory(path);
         this.path = path;
         this.channel = channel;
         this.end = new AtomicLong(end);
@@ -31,7 +31,7 @@ final class ChunkFile implements AutoCloseable {
     /// Creates a file that is deleted when it is closed or the process exits.
     static ChunkFile temporary() {
         try {
-            var path = Files.createTempFile(SpareFolder.find(), "ironwright-", ".states");
+            var path = Files.createTempFile(SpillFolder.find(), "ironwright-", ".states");
             return new ChunkFile(
                     path,
                     FileChannel.open(

@@ -113,7 +113,7 @@ record InterchangeableValues(
     }
 
     /// What exchanges a point with the next one.
-    Renaming exchange(int point, Set<Class<?>> bounds, InOrder order) {
+    Renaming exchange(int point, Set<Class<?>> bounds, CollectionOrder order) {
         return Renaming.exchange(points.get(point), points.get(point + 1), bounds, order);
     }
 }

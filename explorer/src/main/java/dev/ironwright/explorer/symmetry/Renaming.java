@@ -50,7 +50,10 @@ import java.util.stream.Collectors;
 /// @param bounds the classes of the model's bounds, which are never permuted
 @SuppressWarnings("ReferenceEquality") // what did not change is the same object
 record Renaming(
-        Map<Object, Object> images, Set<Class<?>> kinds, Set<Class<?>> bounds, InOrder order)
+        Map<Object, Object> images,
+        Set<Class<?>> kinds,
+        Set<Class<?>> bounds,
+        CollectionOrder order)
         implements UnaryOperator<Object> {
 
     private static final ClassValue<Form> FORMS =
@@ -68,7 +71,8 @@ record Renaming(
     }
 
     /// Exchanges one for the other.
-    static Renaming exchange(Object one, Object other, Set<Class<?>> bounds, InOrder order) {
+    static Renaming exchange(
+            Object one, Object other, Set<Class<?>> bounds, CollectionOrder order) {
         return new Renaming(
                 Map.of(one, other, other, one),
                 new HashSet<>(List.of(one.getClass(), other.getClass())),

@@ -37,7 +37,7 @@ public final class Symmetry {
         points = InterchangeableValues.of(tables.instance());
         hashes = new AnonymousHashes(tables, points);
         var bounds = BoundsType.parts(tables.instance().bounds().getClass());
-        var order = new InOrder(tables.instance().setup().network());
+        var order = new CollectionOrder(tables.instance().setup().network());
         exchanges =
                 IntStream.range(0, points.size())
                         .mapToObj(point ->

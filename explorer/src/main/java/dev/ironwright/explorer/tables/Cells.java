@@ -7,8 +7,8 @@ import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.LocalCell.LocalMove;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.StepMistakes;
-import dev.ironwright.explorer.steps.Steps;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -41,7 +41,7 @@ final class Cells {
     private static final int VERIFIED_AT_ONCE = 256;
 
     private final Tables tables;
-    private final Steps steps;
+    private final ModelInvoker steps;
 
     /// The index in the model of each action's type.
     private final int[] types;
@@ -55,7 +55,7 @@ final class Cells {
     private int events;
     private volatile int size;
 
-    Cells(Tables tables, Steps steps) {
+    Cells(Tables tables, ModelInvoker steps) {
         this.tables = tables;
         this.steps = steps;
         var instance = tables.instance();

@@ -5,7 +5,7 @@ import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.rows.Event;
-import dev.ironwright.explorer.steps.Steps;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -20,7 +20,7 @@ final class Ghosts {
 
     private final Object lock;
     private final boolean cached;
-    private final Steps steps;
+    private final ModelInvoker steps;
     private final Optional<Ghost<?>> first;
     private final Interner values;
     private final PairMap after = new PairMap();
@@ -29,7 +29,7 @@ final class Ghosts {
     private Update onUpdate = (_, _) -> {};
 
     /// @param first the initial ghost variables, if any
-    Ghosts(Tables tables, Steps steps, Optional<Ghost<?>> first, Journal journal) {
+    Ghosts(Tables tables, ModelInvoker steps, Optional<Ghost<?>> first, Journal journal) {
         lock = tables;
         cached = tables.optimizations().enabled();
         this.journal = journal;

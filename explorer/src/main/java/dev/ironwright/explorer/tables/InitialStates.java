@@ -45,7 +45,7 @@ final class InitialStates {
         var states = new ArrayList<int[]>();
         for (var moves : combinations) {
             if (!proceed.getAsBoolean()) {
-                throw new CutException();
+                throw new LimitReachedException();
             }
             for (var starts : starts(moves)) {
                 if (allows(starts)) {

@@ -14,8 +14,8 @@ import dev.ironwright.explorer.rows.Channels;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.NoHost;
-import dev.ironwright.explorer.steps.Steps;
 import dev.ironwright.explorer.tables.Journal.Question;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Local;
@@ -55,7 +55,7 @@ public final class Tables {
     private final List<Interner> states;
     private final Interner shared;
     private final Cells cells;
-    private final Steps steps;
+    private final ModelInvoker steps;
     private final Ghosts ghosts;
     private final Journal journal = new Journal();
     private final AllRows rows;
@@ -110,7 +110,7 @@ public final class Tables {
                 instance.hosts().stream()
                         .map(host -> new Interner(host.toString(), equivalence))
                         .toList();
-        steps = new Steps(instance);
+        steps = new ModelInvoker(instance);
         ghosts = new Ghosts(this, steps, instance.setup().ghost(), journal);
         cells = new Cells(this, steps);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;

@@ -163,7 +163,7 @@ public final class Steps {
                     .losses()
                     .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
         }
-        all.addAll(new Accidents(instance).after(state));
+        all.addAll(new FaultSteps(instance).after(state));
         Capacity.of(instance.setup()).ifPresent(most -> all.removeIf(next -> next.overfills(most)));
         return all;
     }
@@ -233,11 +233,13 @@ public final class Steps {
         var besides = action.action() instanceof ReadHosts ? seen(action, state) : shared;
         return moves(ask(new Asked(action.action(), -1, shared, besides)), shared).stream()
                 .filter(move ->
-                        new Limits(instance)
+                        new ReferenceStepConstraints(instance)
                                 .allow(
-                                        new Limits.Taken(
+                                        new ReferenceStepConstraints.Taken(
                                                 action.action(),
-                                                List.of(Limits.ofShared(shared, move.next())),
+                                                List.of(
+                                                        ReferenceStepConstraints.ofShared(
+                                                                shared, move.next())),
                                                 Optional.empty())))
                 .map(move ->
                         new Next(new Step.Shared(action.action()), state.withShared(move.next())))
@@ -329,7 +331,9 @@ public final class Steps {
             var changes = new ArrayList<Change<?>>();
             changes.add(new Change<>(id, asked.self, move.next()));
             if (asked.action instanceof HostSharedAction<?, ?>) {
-                changes.add(Limits.ofShared(asked.besides, move.shared().orElse(asked.besides)));
+                changes.add(
+                        ReferenceStepConstraints.ofShared(
+                                asked.besides, move.shared().orElse(asked.besides)));
             }
             asked.other()
                     .ifPresent(it ->
@@ -338,8 +342,10 @@ public final class Steps {
                                             it.id(),
                                             it.state(),
                                             move.shared().orElse(it.state()))));
-            if (new Limits(instance)
-                    .allow(new Limits.Taken(asked.action, changes, asked.received()))) {
+            if (new ReferenceStepConstraints(instance)
+                    .allow(
+                            new ReferenceStepConstraints.Taken(
+                                    asked.action, changes, asked.received()))) {
                 var sent = sent(asked.host, move);
                 all.add(new Way(move, new Step.Taken(id, asked.action, asked.received(), sent)));
             }

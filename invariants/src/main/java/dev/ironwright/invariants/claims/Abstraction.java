@@ -29,7 +29,7 @@ final class Abstraction {
     private final List<Object> values = new ArrayList<>();
     private Consumer<int[]> onComputed = _ -> {};
 
-    Abstraction(Tables tables, Places all, ClaimType type) {
+    Abstraction(Tables tables, ObservedParts all, ClaimType type) {
         this.tables = tables;
         equivalence = StateEquivalence.of(tables.instance().model());
         evaluator = new ClaimEvaluator(tables, type);

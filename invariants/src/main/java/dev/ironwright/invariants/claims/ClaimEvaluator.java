@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Claim;
-import dev.ironwright.protocols.Conjunction;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.InParts;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// After a step, only the tuples (combinations of quantified values) that contain a changed
 /// value are checked. The result is cached by that value and the ids of the other parts, so a
 /// new packet costs one lookup regardless of what else its channel contains. If the hit rate is
-/// low, the cache is keyed by only the fields that the claims read (see [GroupReading]).
+/// low, the cache is keyed by only the fields that the claims read (see [GroupReadTracker]).
 ///
 /// A reachability goal is treated as its negation: it "holds" until it is reached.
 final class ClaimGroup implements StateCheck {
@@ -40,7 +40,7 @@ final class ClaimGroup implements StateCheck {
     /// Whether every tuple has exactly two state-dependent components.
     private boolean inPairs;
 
-    private final GroupMemory memory;
+    private final GroupCachePolicy memory;
     private final @Nullable PassingPairs pairs;
 
     /// @param places the parts that the state-dependent components range over
@@ -52,7 +52,7 @@ final class ClaimGroup implements StateCheck {
             List<ObservedPart> places,
             Set<ObservedPart> twice,
             Optional<ObservedPart> candidates,
-            Places source) {
+            ObservedParts source) {
         this.tables = tables;
         this.places = places;
         this.candidates = candidates.orElse(null);
@@ -67,7 +67,7 @@ final class ClaimGroup implements StateCheck {
         pairResults = places.stream().map(_ -> new PairMap()).toList();
         this.twice = new boolean[places.size()];
         twice.forEach(place -> this.twice[places.indexOf(place)] = true);
-        memory = new GroupMemory(tables, all, tuples, source);
+        memory = new GroupCachePolicy(tables, all, tuples, source);
         pairs = candidates.isEmpty() ? PassingPairs.of(places).orElse(null) : null;
     }
 
@@ -83,7 +83,7 @@ final class ClaimGroup implements StateCheck {
     }
 
     /// Returns the cache key function of each part.
-    List<ClaimView> keys() {
+    List<ClaimCacheKey> keys() {
         return memory.verdicts().keys();
     }
 
@@ -131,7 +131,7 @@ final class ClaimGroup implements StateCheck {
     }
 
     /// Checks the tuples that contain a value that is in `state` but not in `before`.
-    private boolean newTuplesHold(GroupVerdicts known, int[] before, int[] state) {
+    private boolean newTuplesHold(GroupResultCache known, int[] before, int[] state) {
         int last = places.size();
         if (candidates != null
                 && known.seen(last, before, before) != known.seen(last, before, state)) {
@@ -198,13 +198,13 @@ final class ClaimGroup implements StateCheck {
         var now = memory.verdicts();
         memory.countLookup();
         int known = now.of(place, key(now, place, element, before, state));
-        return known == GroupVerdicts.UNKNOWN
+        return known == GroupResultCache.UNKNOWN
                 ? evaluate && evaluate(place, element, before, state)
-                : known == GroupVerdicts.HOLDS;
+                : known == GroupResultCache.HOLDS;
     }
 
     /// Combines the element and the ids of the other parts into a cache key.
-    private long key(GroupVerdicts now, int place, int element, int[] before, int[] state) {
+    private long key(GroupResultCache now, int place, int element, int[] before, int[] state) {
         if (singleLookup) {
             return now.keyOfAll(before, state);
         }
@@ -213,12 +213,12 @@ final class ClaimGroup implements StateCheck {
             if (other != place || twice[place]) {
                 int seen = now.seen(other, before, state);
                 if (places.get(other).many() && places.get(other).empty(seen)) {
-                    return GroupVerdicts.NO_TUPLES;
+                    return GroupResultCache.NO_TUPLES;
                 }
                 folded = now.fold(folded, seen);
             }
         }
-        return GroupVerdicts.key(
+        return GroupResultCache.key(
                 folded, candidates == null ? 0 : now.seen(places.size(), before, state));
     }
 
@@ -226,8 +226,8 @@ final class ClaimGroup implements StateCheck {
         synchronized (tables) {
             var now = memory.verdicts();
             int known = now.of(place, key(now, place, element, before, state));
-            if (known != GroupVerdicts.UNKNOWN) {
-                return known == GroupVerdicts.HOLDS;
+            if (known != GroupResultCache.UNKNOWN) {
+                return known == GroupResultCache.HOLDS;
             }
             boolean holds = evaluateTuples(place, element, before, state);
             memory.recordEvaluation(

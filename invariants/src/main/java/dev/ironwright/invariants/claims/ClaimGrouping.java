@@ -22,7 +22,7 @@ import java.util.Set;
 final class ClaimGrouping {
 
     private final Tables tables;
-    private final Places places;
+    private final ObservedParts places;
     private final List<Member> members;
     private final Map<ObservedPart, Integer> numbers = new HashMap<>();
     private final Map<Key, ClaimGroup> groups = new HashMap<>();
@@ -66,7 +66,7 @@ final class ClaimGrouping {
         }
     }
 
-    ClaimGrouping(Tables tables, Places places, List<ClaimTable.Part> parts) {
+    ClaimGrouping(Tables tables, ObservedParts places, List<ClaimTable.Part> parts) {
         this.tables = tables;
         this.places = places;
         members =

@@ -29,7 +29,7 @@ final class ClaimTable {
     private final List<Part> parts;
     private final ClaimGrouping grouping;
     private final Map<ObservedPart, Dependents> dependentsOfParts = new LinkedHashMap<>();
-    private final Places places;
+    private final ObservedParts places;
     private volatile Index index =
             new Index(-1, new ClaimGroup[0], new Dependents[0][], new HostGroups[0]);
 
@@ -85,7 +85,7 @@ final class ClaimTable {
     /// A claim with its evaluator and the source of its witness candidates.
     record Part(ClaimType type, ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {}
 
-    ClaimTable(Tables tables, Places places, ClaimType type) {
+    ClaimTable(Tables tables, ObservedParts places, ClaimType type) {
         this(
                 tables,
                 places,
@@ -96,7 +96,7 @@ final class ClaimTable {
                                 type.witness().map(places::candidates))));
     }
 
-    private ClaimTable(Tables tables, Places places, List<Part> parts) {
+    private ClaimTable(Tables tables, ObservedParts places, List<Part> parts) {
         this.tables = tables;
         this.parts = parts;
         this.places = places;
@@ -104,7 +104,7 @@ final class ClaimTable {
     }
 
     /// Returns a table for the conjunction of the claims, which needs fewer lookups.
-    static ClaimTable together(Tables tables, Places places, List<ClaimTable> claims) {
+    static ClaimTable together(Tables tables, ObservedParts places, List<ClaimTable> claims) {
         return new ClaimTable(
                 tables, places, claims.stream().flatMap(each -> each.parts.stream()).toList());
     }

@@ -61,10 +61,10 @@ public final class Claims implements Monitor {
     private volatile boolean incremental;
 
     public Claims(Tables tables) {
-        this(tables, new Places(tables));
+        this(tables, new ObservedParts(tables));
     }
 
-    Claims(Tables tables, Places places) {
+    Claims(Tables tables, ObservedParts places) {
         this.tables = tables;
         incremental = tables.optimizations().enabled();
         all =
@@ -99,7 +99,7 @@ public final class Claims implements Monitor {
         }
     }
 
-    private ClaimTable together(Tables tables, Places places, int[] claims) {
+    private ClaimTable together(Tables tables, ObservedParts places, int[] claims) {
         return ClaimTable.together(
                 tables, places, Arrays.stream(claims).mapToObj(i -> all[i]).toList());
     }
@@ -120,7 +120,8 @@ public final class Claims implements Monitor {
                 Stream.concat(
                                 Stream.of(all)
                                         .flatMap(ClaimTable::evaluators)
-                                        .<Runnable>map(each -> TupleLikeness.of(each, exchanges)),
+                                        .<Runnable>map(
+                                                each -> ClaimSymmetryCheck.of(each, exchanges)),
                                 refinements.values().stream()
                                         .<Runnable>map(each -> each.symmetryCheck(exchanges)))
                         .toList();
@@ -259,7 +260,7 @@ public final class Claims implements Monitor {
 
     @Override
     public Optional<Function<LocalGraph, ClaimVisibility>> sight() {
-        return Optional.of(graph -> new LocalClaimView(tables, graph));
+        return Optional.of(graph -> new LocalClaimVisibility(tables, graph));
     }
 
     @Override

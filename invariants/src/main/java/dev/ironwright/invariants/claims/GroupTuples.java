@@ -22,7 +22,7 @@ final class GroupTuples {
     private final List<ObservedPart> places;
     private final @Nullable ObservedPart candidates;
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> assignments = new LinkedHashMap<>();
-    private @Nullable GroupReading reading;
+    private @Nullable GroupReadTracker reading;
     private boolean replaying;
 
     GroupTuples(List<ObservedPart> places, @Nullable ObservedPart candidates) {
@@ -51,7 +51,7 @@ final class GroupTuples {
     /// @param place the index of the part, or [#ALL]
     /// @return true if the instrumented claims hold for these tuples
     boolean replayWithTracking(
-            GroupReading reader, int place, int element, int[] before, int[] state) {
+            GroupReadTracker reader, int place, int element, int[] before, int[] state) {
         reading = reader;
         replaying = true;
         boolean holds =

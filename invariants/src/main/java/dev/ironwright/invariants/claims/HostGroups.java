@@ -24,7 +24,7 @@ final class HostGroups {
     private static final int FEW = 4;
 
     private final Tables tables;
-    private final Places places;
+    private final ObservedParts places;
     private final int host;
     private final int few;
     private final ClaimGroup[] all;
@@ -70,7 +70,7 @@ final class HostGroups {
         }
     }
 
-    HostGroups(Tables tables, Places places, int host, ClaimGroup[] all) {
+    HostGroups(Tables tables, ObservedParts places, int host, ClaimGroup[] all) {
         this.tables = tables;
         this.places = places;
         this.host = host;

@@ -25,11 +25,11 @@ public sealed interface ObservedPart
                 ObservedPart.AllPackets,
                 ObservedPart.Abstract,
                 ObservedPart.Variables,
-                AllHostsPlace,
-                ChangedPlace,
-                WholePlace {
+                AllHostsPart,
+                ChangedPart,
+                CollectionPart {
 
-    /// Returns the id of this part's content. Only [ChangedPlace] uses `before`.
+    /// Returns the id of this part's content. Only [ChangedPart] uses `before`.
     int view(int[] before, int[] state);
 
     /// Returns true if a view can have any number of elements, rather than exactly one.

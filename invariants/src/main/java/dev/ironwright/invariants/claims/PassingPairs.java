@@ -33,13 +33,13 @@ final class PassingPairs {
             case ObservedPart.Host _,
                     ObservedPart.Packets _,
                     ObservedPart.Variables _,
-                    ChangedPlace _ ->
+                    ChangedPart _ ->
                     true;
             case ObservedPart.Inbox _,
                     ObservedPart.AllPackets _,
                     ObservedPart.Abstract _,
-                    AllHostsPlace _,
-                    WholePlace _ ->
+                    AllHostsPart _,
+                    CollectionPart _ ->
                     false;
         };
     }

@@ -67,7 +67,7 @@ final class RefinementTable {
 
     /// Starts recording evaluations, and returns a task that checks them for symmetry.
     Runnable symmetryCheck(List<Exchange> exchanges) {
-        var symmetryCheck = new RefinementLikeness(tables, this, abstraction, exchanges);
+        var symmetryCheck = new RefinementSymmetryCheck(tables, this, abstraction, exchanges);
         abstraction.onComputed(symmetryCheck::read);
         onStepChecked = symmetryCheck::recordStep;
         onInitialState = symmetryCheck::recordInitial;

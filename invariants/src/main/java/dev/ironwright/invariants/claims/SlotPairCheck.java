@@ -38,9 +38,9 @@ final class SlotPairCheck implements StateCheck {
             case ObservedPart.Inbox _,
                     ObservedPart.AllPackets _,
                     ObservedPart.Abstract _,
-                    AllHostsPlace _,
-                    ChangedPlace _,
-                    WholePlace _ ->
+                    AllHostsPart _,
+                    ChangedPart _,
+                    CollectionPart _ ->
                     -1;
         };
     }

@@ -29,7 +29,7 @@ final class StepCache {
     private static final int STUTTER = 0;
 
     private final Tables tables;
-    private final Places places;
+    private final ObservedParts places;
     private final ClaimTable claims;
     private final RefinementTable[] refinements;
     private volatile Contexts now;
@@ -44,11 +44,12 @@ final class StepCache {
             int kinds,
             int first,
             List<SeenHost> hosts,
-            List<ClaimView> others,
+            List<ClaimCacheKey> others,
             PairMap folds,
             BitMatrix holds) {}
 
-    StepCache(Tables tables, Places places, ClaimTable claims, RefinementTable[] refinements) {
+    StepCache(
+            Tables tables, ObservedParts places, ClaimTable claims, RefinementTable[] refinements) {
         this.tables = tables;
         this.places = places;
         this.claims = claims;
@@ -59,7 +60,7 @@ final class StepCache {
     }
 
     /// A part of the state and its cache key function.
-    private record Seen(ObservedPart place, ClaimView key) {}
+    private record Seen(ObservedPart place, ClaimCacheKey key) {}
 
     /// Computes the contribution of one host's state to the key of the step cache.
     private static final class SeenHost {
@@ -68,13 +69,13 @@ final class StepCache {
         /// The groups that read only this host.
         final List<ClaimGroup> own;
 
-        final List<ClaimView> keys;
+        final List<ClaimCacheKey> keys;
         private final Map<List<Integer>, Integer> ids = new HashMap<>();
 
         /// For each host state, its key plus 1; 0 until `own` is known to hold there.
         private volatile int[] seen = new int[64];
 
-        SeenHost(int host, List<ClaimGroup> own, List<ClaimView> keys) {
+        SeenHost(int host, List<ClaimGroup> own, List<ClaimCacheKey> keys) {
             this.host = host;
             this.own = own;
             this.keys = keys;
@@ -227,7 +228,7 @@ final class StepCache {
         return new SeenHost(host, own, keys(together, host));
     }
 
-    private List<ClaimView> keys(List<Seen> some, int host) {
+    private List<ClaimCacheKey> keys(List<Seen> some, int host) {
         return some.stream()
                 .filter(seen -> hostOf(List.of(seen.place)) == host)
                 .map(Seen::key)
@@ -242,7 +243,8 @@ final class StepCache {
                 .mapToObj(i -> {
                     var place = group.observedParts().get(i);
                     boolean hosts = slots(place).allMatch(slot -> slot < tables.hosts());
-                    return new Seen(place, hosts ? keys.get(i) : new ClaimView.Everything(place));
+                    return new Seen(
+                            place, hosts ? keys.get(i) : new ClaimCacheKey.Everything(place));
                 });
     }
 

@@ -228,15 +228,15 @@ public final class Logs implements Closeable {
     /// @param instance with the claims to be asked
     /// @throws UnreadableLogException when a line is none of this model
     public ConformanceResult follow(Instance instance) throws IOException {
-        return new Follower(instance, files, Follower.Memory.WHOLE).follow();
+        return new LogReplayer(instance, files, LogReplayer.Memory.WHOLE).follow();
     }
 
     /// Follows hosts that go on.
     ///
     /// @param instance with the claims to be asked
     /// @throws UnreadableLogException when the hosts are none of this model
-    public Follower follower(Instance instance, Follower.Memory memory) throws IOException {
-        return new Follower(instance, files, memory);
+    public LogReplayer follower(Instance instance, LogReplayer.Memory memory) throws IOException {
+        return new LogReplayer(instance, files, memory);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class StateCountFactors {
 
     private final Tables tables;
-    private final AtomicReferenceArray<Breakdown> slots;
+    private final AtomicReferenceArray<SlotHashes> slots;
     private final Map<String, Integer> places = new LinkedHashMap<>();
     private final HyperLogLog whole = new HyperLogLog();
     private volatile List<HyperLogLog> without = List.of();
@@ -27,7 +27,7 @@ public final class StateCountFactors {
 
     /// Counts one more state that was found.
     public void add(int[] state) {
-        var shares = new Breakdown.Share[tables.slots()];
+        var shares = new SlotHashes.Share[tables.slots()];
         long word = 0;
         for (int slot = 0; slot < shares.length; slot++) {
             shares[slot] = breakdown(slot).share(state[slot]);
@@ -46,12 +46,12 @@ public final class StateCountFactors {
         whole.add(StableHash.mix(word));
     }
 
-    private Breakdown breakdown(int slot) {
+    private SlotHashes breakdown(int slot) {
         var known = slots.get(slot);
         if (known != null) {
             return known;
         }
-        slots.compareAndSet(slot, null, new Breakdown(tables, slot, this::place));
+        slots.compareAndSet(slot, null, new SlotHashes(tables, slot, this::place));
         return slots.get(slot);
     }
 

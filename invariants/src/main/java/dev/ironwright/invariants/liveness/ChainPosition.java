@@ -10,7 +10,7 @@ public sealed interface ChainPosition {
     ///
     /// @param link the zero-based index of the link
     /// @param name the name of the link
-    record InLink(int link, String name, Waiting waiting) implements ChainPosition {}
+    record InLink(int link, String name, HelpfulStepStatus waiting) implements ChainPosition {}
 
     /// The state satisfies the goal of the proof chain.
     record Reached() implements ChainPosition {}

@@ -23,7 +23,7 @@ public final class ChainProgress {
 
     private final Tables tables;
     private final Values values;
-    private final Waits waits;
+    private final HelpfulStepQuery waits;
     private final List<ClaimType> chains;
 
     /// A proof chain and the link that a state currently satisfies.
@@ -34,7 +34,7 @@ public final class ChainProgress {
     public ChainProgress(Instance instance) {
         tables = new Tables(instance);
         values = new Values(tables);
-        waits = new Waits(tables);
+        waits = new HelpfulStepQuery(tables);
         chains = instance.model().claims().stream().filter(c -> c.is(Chain.class)).toList();
     }
 

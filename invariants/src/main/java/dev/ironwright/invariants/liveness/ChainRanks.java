@@ -24,7 +24,7 @@ final class ChainRanks implements FixedTuple.Asked {
     private record Shape(String name, Link.Helper helper) {
         @Override
         public String toString() {
-            return name + " (" + Helpers.text(helper) + ")";
+            return name + " (" + HelpfulSteps.text(helper) + ")";
         }
     }
 

@@ -32,13 +32,13 @@ final class ClaimDecider {
     ClaimResult of(ClaimType type) {
         if (graph.cut().isPresent()) {
             return new ClaimResult(
-                    type.name(), new BehaviourAnswer.Undecided(graph.cut().get()), 0, List.of());
+                    type.name(), new LivenessVerdict.Undecided(graph.cut().get()), 0, List.of());
         }
         try {
             return decided(type);
         } catch (LivenessLimits.Cut e) {
             return new ClaimResult(
-                    type.name(), new BehaviourAnswer.Undecided(e.limit()), 0, List.of());
+                    type.name(), new LivenessVerdict.Undecided(e.limit()), 0, List.of());
         }
     }
 
@@ -47,7 +47,7 @@ final class ClaimDecider {
         graph.awaitTimeIn(awaitingTime);
         var decided = lassoDecider.decide(type, fairness);
         var result = type.is(Chain.class) ? withLinks(type, decided) : decided;
-        if (!(decided.answer() instanceof BehaviourAnswer.Holds)) {
+        if (!(decided.answer() instanceof LivenessVerdict.Holds)) {
             return result;
         }
         var bounds = new TreeSet<>(reachedBounds());
@@ -72,8 +72,8 @@ final class ClaimDecider {
     }
 
     private ClaimResult withLinks(ClaimType type, ClaimResult result) {
-        var chains = new Chains(graph, fairness).of(type);
-        boolean holds = result.answer() instanceof BehaviourAnswer.Holds;
+        var chains = new ChainChecker(graph, fairness).of(type);
+        boolean holds = result.answer() instanceof LivenessVerdict.Holds;
         var broken = chains.stream().filter(chain -> !chain.sound()).findFirst();
         if (broken.isEmpty() && !holds) {
             throw new IllegalStateException(
@@ -82,7 +82,7 @@ final class ClaimDecider {
         }
         var answer =
                 holds && broken.isPresent()
-                        ? new BehaviourAnswer.Broken(
+                        ? new LivenessVerdict.Broken(
                                 broken.get().tuple(), broken.get().firstFlawed())
                         : result.answer();
         return result.withChains(answer, chains);
@@ -94,8 +94,8 @@ final class ClaimDecider {
         for (int i = 0; graph.size() <= FEW && i < fairness.size(); i++) {
             var without = new ArrayList<>(fairness);
             var left = without.remove(i);
-            if (lassoDecider.decide(type, without).answer() instanceof BehaviourAnswer.Holds) {
-                unneeded.add(Helpers.text(left));
+            if (lassoDecider.decide(type, without).answer() instanceof LivenessVerdict.Holds) {
+                unneeded.add(HelpfulSteps.text(left));
             }
         }
         return unneeded;
@@ -106,8 +106,8 @@ final class ClaimDecider {
         if (graph.cut().isPresent()) {
             return List.of();
         }
-        var conditions = new Conditions(fairness);
-        var unchanging = new Conditions(fairness);
+        var conditions = new FairnessConditions(fairness);
+        var unchanging = new FairnessConditions(fairness);
         var successors = new Successors(graph);
         for (int state = 0; state < graph.size(); state++) {
             int n = successors.of(state);
@@ -125,7 +125,7 @@ final class ClaimDecider {
         }
         return idle.stream()
                 .map(i ->
-                        Helpers.text(fairness.get(i))
+                        HelpfulSteps.text(fairness.get(i))
                                 + " has no effect: the step that it covers "
                                 + (unchanging.anyOf(i)
                                         ? "never changes the state"

@@ -15,7 +15,7 @@ import java.util.List;
 /// @param truncations the bounds without which the claim might be violated
 public record ClaimResult(
         String claim,
-        BehaviourAnswer answer,
+        LivenessVerdict answer,
         int tuples,
         List<String> notes,
         List<String> unneeded,
@@ -26,7 +26,7 @@ public record ClaimResult(
     public static final String LAST_TICK = "the last tick";
 
     /// A claim that is no chain, or of which no link was looked at.
-    ClaimResult(String claim, BehaviourAnswer answer, int tuples, List<String> notes) {
+    ClaimResult(String claim, LivenessVerdict answer, int tuples, List<String> notes) {
         this(claim, answer, tuples, notes, List.of(), List.of(), List.of());
     }
 
@@ -36,15 +36,15 @@ public record ClaimResult(
     }
 
     /// The same, with what came of the links.
-    ClaimResult withChains(BehaviourAnswer found, List<ChainReport> links) {
+    ClaimResult withChains(LivenessVerdict found, List<ChainReport> links) {
         return new ClaimResult(claim, found, tuples, notes, unneeded, links, truncations);
     }
 
     /// Returns the result for a truncated graph, in which finding nothing decides nothing.
     ClaimResult truncatedBy(List<String> bounds) {
         var weaker =
-                answer instanceof BehaviourAnswer.Holds
-                        ? new BehaviourAnswer.Undecided(Verdict.Limit.CONSTRAINT)
+                answer instanceof LivenessVerdict.Holds
+                        ? new LivenessVerdict.Undecided(Verdict.Limit.CONSTRAINT)
                         : answer;
         return new ClaimResult(claim, weaker, tuples, notes, unneeded, chains, bounds);
     }
@@ -53,7 +53,7 @@ public record ClaimResult(
     /// agrees with; none where chains do not prove it.
     public List<String> provedBy() {
         boolean proved =
-                answer instanceof BehaviourAnswer.Holds
+                answer instanceof LivenessVerdict.Holds
                         && chains.stream().allMatch(ChainReport::sound);
         return chains.stream()
                 .filter(_ -> proved)

@@ -16,7 +16,7 @@ final class FairComponents {
     private static final int OUTSIDE = 0;
 
     private final Successors successors;
-    private final Conditions conditions;
+    private final FairnessConditions conditions;
     private final GraphComponents components;
     private final FairnessCounts tally = new FairnessCounts();
     private final int[] groups;
@@ -25,7 +25,7 @@ final class FairComponents {
     private int lastFair = OUTSIDE;
     private final Deque<int[]> open = new ArrayDeque<>();
 
-    FairComponents(Successors successors, Conditions conditions, int size) {
+    FairComponents(Successors successors, FairnessConditions conditions, int size) {
         this.successors = successors;
         this.conditions = conditions;
         groups = new int[size];

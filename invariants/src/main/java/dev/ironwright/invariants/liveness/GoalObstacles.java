@@ -61,9 +61,10 @@ public final class GoalObstacles {
         var type = instance.model().claim(goal).orElseThrow();
         var relevance = new ActionRelevance(instance, type);
         int state = new ClosestState(graph, type, relevance).state();
-        var lassos = new LassoTraces(graph, new Successors(graph), new Conditions(List.of()));
+        var lassos =
+                new LassoTraces(graph, new Successors(graph), new FairnessConditions(List.of()));
         var way = lassos.trace(graph.wayTo(state), List.of());
-        var past = new Past(way, relevance);
+        var past = new RelevantSteps(way, relevance);
         var next = past.next(hindered(state));
         var trace = tables.leadIn().map(before -> joined(before, way)).orElse(way);
         int before = trace.length() - way.length();

@@ -65,7 +65,7 @@ final class LassoDecider {
         } else if (!begins) {
             notes.add("holds trivially: its premise is never true while its conclusion is false");
         }
-        return new ClaimResult(type.name(), new BehaviourAnswer.Holds(), all.size(), notes);
+        return new ClaimResult(type.name(), new LivenessVerdict.Holds(), all.size(), notes);
     }
 
     /// Returns the states in which the claim would change its value after the last tick.
@@ -96,7 +96,7 @@ final class LassoDecider {
     private ClaimResult evaded(ClaimType type, FixedTuple tuple, LassoSearch.Found lasso, int of) {
         var claim = tuple.at(graph.state(lasso.state()));
         return new ClaimResult(
-                type.name(), new BehaviourAnswer.Evaded(claim, lasso.lasso()), of, List.of());
+                type.name(), new LivenessVerdict.Evaded(claim, lasso.lasso()), of, List.of());
     }
 
     /// The bits of what a claim says of one state.

@@ -11,13 +11,13 @@ final class LassoSearch {
 
     private final StateGraph graph;
     private final Successors successors;
-    private final Conditions conditions;
+    private final FairnessConditions conditions;
 
     /// @param fairness what is taken for granted
     LassoSearch(StateGraph graph, List<Fairness> fairness) {
         this.graph = graph;
         successors = new Successors(graph);
-        conditions = new Conditions(fairness);
+        conditions = new FairnessConditions(fairness);
     }
 
     /// A liveness counterexample and the index of the state in which its cycle begins.
@@ -30,7 +30,7 @@ final class LassoSearch {
         if (violationPattern.from().isEmpty()) {
             return Optional.empty();
         }
-        var reach = new EvasionStates(graph, successors, violationPattern);
+        var reach = new ViolationRegion(graph, successors, violationPattern);
         var states = reach.states();
         var fair =
                 new FairComponents(successors, conditions, graph.size())
@@ -38,7 +38,8 @@ final class LassoSearch {
         for (int state : states) {
             if (fair[state] != 0) {
                 var loop =
-                        new Loops(successors, conditions, fair, violationPattern.visiting())
+                        new FairCycleBuilder(
+                                        successors, conditions, fair, violationPattern.visiting())
                                 .from(state);
                 var lasso =
                         new LassoTraces(graph, successors, conditions).of(reach.wayTo(state), loop);

@@ -20,10 +20,10 @@ final class LassoTraces {
 
     private final StateGraph graph;
     private final Successors successors;
-    private final Conditions conditions;
+    private final FairnessConditions conditions;
     private final Values values;
 
-    LassoTraces(StateGraph graph, Successors successors, Conditions conditions) {
+    LassoTraces(StateGraph graph, Successors successors, FairnessConditions conditions) {
         this.graph = graph;
         this.successors = successors;
         this.conditions = conditions;

@@ -33,7 +33,7 @@ final class LinkFlaws {
         this.names = List.copyOf(names);
         this.ranks = ranks;
         successors = new Successors(graph);
-        shown = new LassoTraces(graph, new Successors(graph), new Conditions(fairness));
+        shown = new LassoTraces(graph, new Successors(graph), new FairnessConditions(fairness));
     }
 
     /// The number of states that satisfy a proof chain's link, and the link's failed
@@ -56,7 +56,7 @@ final class LinkFlaws {
         if (states > 0) {
             judge(waiting, helper, state(link));
         }
-        var timing = helper instanceof Pass pass ? timed(link, pass) : Helpers.timing(helper);
+        var timing = helper instanceof Pass pass ? timed(link, pass) : HelpfulSteps.timing(helper);
         return new Found(states, timing, List.copyOf(flaws.values()));
     }
 
@@ -74,7 +74,7 @@ final class LinkFlaws {
         int n = successors.of(state);
         for (int s = 0; s < n; s++) {
             int target = successors.target(s);
-            boolean helps = Helpers.isBy(helper, successors.event(s));
+            boolean helps = HelpfulSteps.isBy(helper, successors.event(s));
             enabled |= helps;
             if (target >= 0) {
                 boolean atOnce = helps && !(helper instanceof Pass);
@@ -111,10 +111,10 @@ final class LinkFlaws {
     }
 
     private void judge(BitSet waiting, Helper helper, int example) {
-        var declared = Helpers.fairness(helper, fairness);
+        var declared = HelpfulSteps.fairness(helper, fairness);
         if (declared.isEmpty()) {
             add(Kind.UNFAIR, "no fairness assumption covers its helpful step", example);
-        } else if (!Helpers.isStrong(declared.get())) {
+        } else if (!HelpfulSteps.isStrong(declared.get())) {
             waiting.stream()
                     .limit(1)
                     .forEach(state -> add(Kind.DISABLED, whyNot(helper, state), state));
@@ -126,7 +126,7 @@ final class LinkFlaws {
     private String whyNot(Helper helper, int state) {
         var idle = new AtomicBoolean();
         successors.unchanging(
-                state, event -> idle.compareAndSet(false, Helpers.isBy(helper, event)));
+                state, event -> idle.compareAndSet(false, HelpfulSteps.isBy(helper, event)));
         return idle.get()
                 ? "its helpful step leaves the state unchanged"
                 : "its helpful step is disabled in a state of the link";
@@ -141,7 +141,7 @@ final class LinkFlaws {
                             ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
                     flaws.put(Kind.LATE, new Flaw(Kind.LATE, what, trace, Optional.empty()));
                 });
-        return Helpers.timing(pass)
+        return HelpfulSteps.timing(pass)
                 .map(why ->
                         longest.map(it -> "%s (at most %s)".formatted(why, ticks(it.ticks())))
                                 .orElse(why));

@@ -93,20 +93,20 @@ public final class Liveness {
 
     private static Optional<Verdict> broken(ClaimResult claim) {
         return switch (claim.answer()) {
-            case BehaviourAnswer.Evaded(var tuple, var lasso) ->
+            case LivenessVerdict.Evaded(var tuple, var lasso) ->
                     Optional.of(new Verdict.NotLive(claim.claim(), tuple, lasso));
-            case BehaviourAnswer.Broken(var tuple, var link) -> {
+            case LivenessVerdict.Broken(var tuple, var link) -> {
                 var flaw = link.flaws().getFirst();
                 yield Optional.of(
                         new Verdict.BrokenLink(
                                 claim.claim(), tuple, link.name(), flaw.what(), flaw.trace()));
             }
-            case BehaviourAnswer.Holds _, BehaviourAnswer.Undecided _ -> Optional.empty();
+            case LivenessVerdict.Holds _, LivenessVerdict.Undecided _ -> Optional.empty();
         };
     }
 
     private static Optional<Verdict> undecided(Report report, ClaimResult claim) {
-        return claim.answer() instanceof BehaviourAnswer.Undecided(var limit)
+        return claim.answer() instanceof LivenessVerdict.Undecided(var limit)
                 ? Optional.of(within(report, limit))
                 : Optional.empty();
     }

@@ -62,7 +62,7 @@ public record LivenessReport(
             decided.addAll(goals);
         }
         claims.stream()
-                .filter(claim -> !(claim.answer() instanceof BehaviourAnswer.Undecided))
+                .filter(claim -> !(claim.answer() instanceof LivenessVerdict.Undecided))
                 .forEach(claim -> decided.add(claim.claim()));
         return Undecided.of(report.instance().model(), decided);
     }

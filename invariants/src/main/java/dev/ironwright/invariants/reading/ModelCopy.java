@@ -29,7 +29,7 @@ final class ModelCopy extends ClassLoader {
     private final ClassLoader model;
     private final ClassFile file;
     private final Map<Class<?>, Map<String, Field>> fields = new HashMap<>();
-    final Notes notes = new Notes();
+    final ReadRecorder notes = new ReadRecorder();
 
     ModelCopy(Class<?> model) {
         super("reading", model.getClassLoader());
@@ -65,7 +65,7 @@ final class ModelCopy extends ClassLoader {
 
     private static Map<String, Field> fields(Class<?> record) {
         var all = new HashMap<String, Field>();
-        Notes.fieldsOf(record).forEach(field -> all.put(field.getName(), field));
+        ReadRecorder.fieldsOf(record).forEach(field -> all.put(field.getName(), field));
         return all;
     }
 
@@ -83,8 +83,8 @@ final class ModelCopy extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (name.equals(Notes.class.getName())) {
-            return Notes.class;
+        if (name.equals(ReadRecorder.class.getName())) {
+            return ReadRecorder.class;
         }
         if (isShared(name)) {
             return super.loadClass(name, resolve);

@@ -25,10 +25,10 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.regex.Pattern;
 
-/// Rewrites a class so that it reports to [Notes] every field that it reads, and every operation
+/// Rewrites a class so that it reports to [ReadRecorder] every field that it reads, and every operation
 /// whose result those reads do not determine.
 final class ReadInstrumentation {
-    private static final ClassDesc NOTES = ClassDesc.of(Notes.class.getName());
+    private static final ClassDesc NOTES = ClassDesc.of(ReadRecorder.class.getName());
     private static final MethodTypeDesc READ = MethodTypeDesc.of(CD_void, CD_Object, CD_String);
     private static final MethodTypeDesc ALL_READ = MethodTypeDesc.of(CD_void, CD_Object);
     private static final MethodTypeDesc COMPARED = MethodTypeDesc.of(CD_int, CD_Object, CD_Object);

@@ -1,9 +1,9 @@
 package dev.ironwright.invariants.reduction;
 
-import dev.ironwright.invariants.reduction.Breach.Rule;
 import dev.ironwright.invariants.reduction.IoEvent.Parcel;
 import dev.ironwright.invariants.reduction.IoEvent.Received;
 import dev.ironwright.invariants.reduction.IoEvent.Sent;
+import dev.ironwright.invariants.reduction.ReductionViolation.Rule;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,11 +35,11 @@ public final class Obligation {
     }
 
     /// The first place at which a log breaks the rules.
-    public static Optional<Breach> breach(EventLog log) {
+    public static Optional<ReductionViolation> breach(EventLog log) {
         return new Obligation(log).first();
     }
 
-    private Optional<Breach> first() {
+    private Optional<ReductionViolation> first() {
         for (int place = 0; place < log.events().size(); place++) {
             var breach = at(place);
             if (breach.isPresent()) {
@@ -54,7 +54,7 @@ public final class Obligation {
         return Optional.empty();
     }
 
-    private Optional<Breach> at(int place) {
+    private Optional<ReductionViolation> at(int place) {
         var event = log.events().get(place);
         return foreign(event, place)
                 .or(() -> unsent(event, place))
@@ -63,7 +63,7 @@ public final class Obligation {
                                 .flatMap(before -> afterIt(before, place)));
     }
 
-    private static Optional<Breach> foreign(IoEvent event, int place) {
+    private static Optional<ReductionViolation> foreign(IoEvent event, int place) {
         boolean own =
                 switch (event) {
                     case Received(var host, var _, var packet) -> packet.destination().equals(host);
@@ -72,11 +72,11 @@ public final class Obligation {
                 };
         return own
                 ? Optional.empty()
-                : Optional.of(new Breach(Rule.OWN_PACKETS, event, place, event, place));
+                : Optional.of(new ReductionViolation(Rule.OWN_PACKETS, event, place, event, place));
     }
 
     /// With the send that comes too late, if there is one.
-    private Optional<Breach> unsent(IoEvent event, int place) {
+    private Optional<ReductionViolation> unsent(IoEvent event, int place) {
         if (!(event instanceof Received(var _, var _, var packet))
                 || sent.contains(packet)
                 || !hosts.contains(packet.source())) {
@@ -89,10 +89,11 @@ public final class Obligation {
             }
         }
         return Optional.of(
-                new Breach(Rule.SENT_BEFORE_RECEIVED, event, place, log.events().get(late), late));
+                new ReductionViolation(
+                        Rule.SENT_BEFORE_RECEIVED, event, place, log.events().get(late), late));
     }
 
-    private Optional<Breach> afterIt(int before, int place) {
+    private Optional<ReductionViolation> afterIt(int before, int place) {
         var earlier = log.events().get(before);
         var event = log.events().get(place);
         if (earlier.step() > event.step()) {
@@ -104,8 +105,9 @@ public final class Obligation {
                 : broken(Rule.RECEIVES_THEN_CLOCK_THEN_SENDS, before, place);
     }
 
-    private Optional<Breach> broken(Rule rule, int before, int place) {
+    private Optional<ReductionViolation> broken(Rule rule, int before, int place) {
         List<IoEvent> events = log.events();
-        return Optional.of(new Breach(rule, events.get(before), before, events.get(place), place));
+        return Optional.of(
+                new ReductionViolation(rule, events.get(before), before, events.get(place), place));
     }
 }

@@ -15,7 +15,7 @@ final class HiddenStates {
     private HiddenStates() {}
 
     /// The same replay, with the states alone that may be told.
-    static Replayed without(Replayed all) {
+    static ReplayResult without(ReplayResult all) {
         return all.next().map(next -> cut(all, last(all, next.position()))).orElse(all);
     }
 
@@ -23,16 +23,16 @@ final class HiddenStates {
     ///
     /// @param next the position of the first question without a right answer
     /// @return -1 when not even the start is told
-    private static int last(Replayed all, int next) {
+    private static int last(ReplayResult all, int next) {
         return all.questions().stream()
-                .mapToInt(Replayed.Question::position)
+                .mapToInt(ReplayResult.Question::position)
                 .filter(position -> position < next)
                 .max()
                 .orElse(next == 0 ? -1 : 0);
     }
 
-    private static Replayed cut(Replayed all, int last) {
-        return new Replayed(
+    private static ReplayResult cut(ReplayResult all, int last) {
+        return new ReplayResult(
                 all.scenario(),
                 all.trace().flatMap(trace -> until(trace, last)),
                 all.notes(),
@@ -40,7 +40,7 @@ final class HiddenStates {
                         .map(each ->
                                 each.position() <= last || each.passed()
                                         ? each
-                                        : new Replayed.Asked(
+                                        : new ReplayResult.Asked(
                                                 each.position(), each.line(), Optional.of(HIDDEN)))
                         .toList(),
                 all.questions(),
@@ -48,14 +48,14 @@ final class HiddenStates {
                         .map(each ->
                                 each.position() <= last
                                         ? each
-                                        : new Replayed.Broken(
+                                        : new ReplayResult.Broken(
                                                 each.position(), each.line(), each.claim(), HIDDEN))
                         .toList(),
                 all.stop()
                         .map(stop ->
                                 stop.position() <= last
                                         ? stop
-                                        : new Replayed.Stop(
+                                        : new ReplayResult.Stop(
                                                 stop.position(), stop.line(), HIDDEN, List.of())));
     }
 

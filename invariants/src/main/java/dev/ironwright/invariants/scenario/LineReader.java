@@ -16,11 +16,11 @@ final class LineReader {
     private static final String PLACE = "a host and its field, such as replica0.log";
 
     private final Cursor cursor;
-    private final WantedReader values;
+    private final ValuePatternReader values;
 
     private LineReader(Cursor cursor) {
         this.cursor = cursor;
-        values = new WantedReader(cursor);
+        values = new ValuePatternReader(cursor);
     }
 
     /// @throws ScenarioException when it is none

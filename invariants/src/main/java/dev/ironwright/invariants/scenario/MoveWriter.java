@@ -193,10 +193,12 @@ public final class MoveWriter {
 
     private static boolean isUnique(
             Move move, Trace.Transition transition, List<Trace.Transition> among) {
-        return among.stream().filter(each -> Chooser.fits(move, each)).allMatch(transition::equals);
+        return among.stream()
+                .filter(each -> StepResolver.fits(move, each))
+                .allMatch(transition::equals);
     }
 
     private static long fitting(Move move, List<Trace.Transition> among) {
-        return among.stream().filter(each -> Chooser.fits(move, each)).distinct().count();
+        return among.stream().filter(each -> StepResolver.fits(move, each)).distinct().count();
     }
 }

@@ -22,23 +22,23 @@ public final class Replay {
 
     private final Instance instance;
     private final Stepper stepper;
-    private final Chooser chooser;
+    private final StepResolver chooser;
 
     public Replay(Instance instance) {
         this.instance = instance;
         stepper = new Stepper(instance);
-        chooser = new Chooser(instance, stepper);
+        chooser = new StepResolver(instance, stepper);
     }
 
     /// Follows a scenario until a line is not possible.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step or claim of the model fails
-    public Replayed follow(Scenario scenario) {
+    public ReplayResult follow(Scenario scenario) {
         return HiddenStates.without(followOpenly(scenario));
     }
 
     /// The same for who may know the answers to its questions: all states are told.
-    public Replayed followOpenly(Scenario scenario) {
+    public ReplayResult followOpenly(Scenario scenario) {
         return new Walk(scenario).all();
     }
 
@@ -46,7 +46,7 @@ public final class Replay {
     ///
     /// @return empty when it says none or several
     public Optional<Trace.Transition> step(GlobalState state, Move move) {
-        return chooser.choose(state, move) instanceof Chooser.Choice.One(var transition)
+        return chooser.choose(state, move) instanceof StepResolver.Choice.One(var transition)
                 ? Optional.of(transition)
                 : Optional.empty();
     }
@@ -55,17 +55,17 @@ public final class Replay {
     private final class Walk {
 
         private final Scenario scenario;
-        private final Watch watch = new Watch(instance, stepper, chooser);
-        private final List<Replayed.Told> notes = new ArrayList<>();
-        private final List<Replayed.Asked> checks = new ArrayList<>();
-        private final List<Replayed.Question> questions = new ArrayList<>();
-        private final List<Replayed.Broken> broken = new ArrayList<>();
+        private final AssertionChecker watch = new AssertionChecker(instance, stepper, chooser);
+        private final List<ReplayResult.Told> notes = new ArrayList<>();
+        private final List<ReplayResult.Asked> checks = new ArrayList<>();
+        private final List<ReplayResult.Question> questions = new ArrayList<>();
+        private final List<ReplayResult.Broken> broken = new ArrayList<>();
 
         Walk(Scenario scenario) {
             this.scenario = scenario;
         }
 
-        Replayed all() {
+        ReplayResult all() {
             var starts = starts();
             if (starts.size() != 1) {
                 return ended(Optional.empty(), Optional.of(unclear(starts)));
@@ -77,9 +77,9 @@ public final class Replay {
                     look(trace, number);
                     number = at;
                     switch (chooser.choose(trace.last(), move)) {
-                        case Chooser.Choice.One(var next) -> trace = trace.then(next);
-                        case Chooser.Choice.None(var why, var instead) -> {
-                            var stop = new Replayed.Stop(steps(trace), line, why, instead);
+                        case StepResolver.Choice.One(var next) -> trace = trace.then(next);
+                        case StepResolver.Choice.None(var why, var instead) -> {
+                            var stop = new ReplayResult.Stop(steps(trace), line, why, instead);
                             return ended(Optional.of(trace), Optional.of(stop));
                         }
                     }
@@ -93,16 +93,16 @@ public final class Replay {
 
         private void tell(Line line, Trace trace) {
             switch (line) {
-                case Line.Note note -> notes.add(new Replayed.Told(steps(trace), note));
+                case Line.Note note -> notes.add(new ReplayResult.Told(steps(trace), note));
                 case Line.Check check ->
                         checks.add(
-                                new Replayed.Asked(
+                                new ReplayResult.Asked(
                                         steps(trace),
                                         check,
                                         watch.failure(check.assertion(), trace)));
                 case Line.Ask ask ->
                         questions.add(
-                                new Replayed.Question(
+                                new ReplayResult.Question(
                                         steps(trace), ask, new Lookup(trace.last()).answer(ask)));
                 case Line.Start _, Line.Play _, Line.Blank _ -> {}
             }
@@ -112,7 +112,7 @@ public final class Replay {
             watch.unannounced(trace)
                     .forEach(it ->
                             broken.add(
-                                    new Replayed.Broken(
+                                    new ReplayResult.Broken(
                                             steps(trace), line, it.property(), watch.text(it))));
         }
 
@@ -126,7 +126,7 @@ public final class Replay {
                     .toList();
         }
 
-        private Replayed.Stop unclear(List<GlobalState> starts) {
+        private ReplayResult.Stop unclear(List<GlobalState> starts) {
             var all = stepper.initial();
             var line =
                     scenario.lines().stream()
@@ -134,9 +134,9 @@ public final class Replay {
                             .findFirst()
                             .orElseGet(() -> new Line.Blank(1, "the start"));
             return starts.isEmpty()
-                    ? new Replayed.Stop(
+                    ? new ReplayResult.Stop(
                             0, line, "no initial state matches the `start:` conditions", List.of())
-                    : new Replayed.Stop(
+                    : new ReplayResult.Stop(
                             0,
                             line,
                             "%d of %d initial states match; select one with `start:` lines"
@@ -144,20 +144,20 @@ public final class Replay {
                             new ScenarioWriter(instance).startsOf(starts));
         }
 
-        private Replayed ended(Optional<Trace> trace, Optional<Replayed.Stop> stop) {
+        private ReplayResult ended(Optional<Trace> trace, Optional<ReplayResult.Stop> stop) {
             questions.addAll(unasked());
-            return new Replayed(scenario, trace, notes, checks, questions, broken, stop);
+            return new ReplayResult(scenario, trace, notes, checks, questions, broken, stop);
         }
 
         /// The questions behind the line at which it stopped.
-        private List<Replayed.Question> unasked() {
-            var all = new ArrayList<Replayed.Question>();
+        private List<ReplayResult.Question> unasked() {
+            var all = new ArrayList<ReplayResult.Question>();
             int position = 0;
             for (var line : scenario.lines()) {
                 if (line instanceof Line.Play) {
                     position++;
                 } else if (line instanceof Line.Ask ask) {
-                    all.add(new Replayed.Question(position, ask, Answer.OPEN));
+                    all.add(new ReplayResult.Question(position, ask, Answer.OPEN));
                 }
             }
             return all.subList(questions.size(), all.size());

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.reduction.Breach.Rule;
 import dev.ironwright.invariants.reduction.IoEvent.FoundNothing;
 import dev.ironwright.invariants.reduction.IoEvent.Parcel;
 import dev.ironwright.invariants.reduction.IoEvent.ReadClock;
 import dev.ironwright.invariants.reduction.IoEvent.Received;
 import dev.ironwright.invariants.reduction.IoEvent.Sent;
+import dev.ironwright.invariants.reduction.ReductionViolation.Rule;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -63,7 +63,7 @@ class ReductionTest {
         assertPieces(log, reduced);
         reduced.moves().forEach(ReductionTest::assertCommutes);
         assertTrue(
-                new Equivalence(instance).of(trace, reduced.steps()).isPresent(),
+                new ReductionReplay(instance).of(trace, reduced.steps()).isPresent(),
                 () -> "seed=%d network=%s".formatted(seed, network));
         return true;
     }
@@ -168,7 +168,9 @@ class ReductionTest {
     private static void refused(Rule rule, IoEvent first, IoEvent second) {
         var between = new ReadClock("c", 1);
         var log = new EventLog(Set.of(TO_B), List.of(first, between, second));
-        assertEquals(Optional.of(new Breach(rule, first, 0, second, 2)), Obligation.breach(log));
+        assertEquals(
+                Optional.of(new ReductionViolation(rule, first, 0, second, 2)),
+                Obligation.breach(log));
         assertThrows(IllegalArgumentException.class, () -> Reduction.of(log));
     }
 

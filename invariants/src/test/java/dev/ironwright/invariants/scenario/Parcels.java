@@ -100,7 +100,7 @@ public final class Parcels implements Protocol<Parcels.Bounds> {
     }
 
     /// What a scenario with these lines comes to.
-    static Replayed replayed(String... lines) {
+    static ReplayResult replayed(String... lines) {
         var text = "Parcels\nAbout them.\n\nmodel: parcels\n\n" + String.join("\n", lines) + "\n";
         var scenario = Scenario.parse("parcels.scenario", text);
         return new Replay(scenario.instance(Model.of(Parcels.class), Map.of())).follow(scenario);

@@ -13,7 +13,7 @@ import java.util.List;
 /// Tests that `ask:` questions are graded, and that their answers stay hidden until solved.
 class QuestionsTest {
 
-    private static Replayed taken(String... questions) {
+    private static ReplayResult taken(String... questions) {
         var lines =
                 new java.util.ArrayList<>(
                         List.of(
@@ -23,11 +23,11 @@ class QuestionsTest {
         return Parcels.replayed(lines.toArray(String[]::new));
     }
 
-    private static List<Answer> answers(Replayed replayed) {
-        return replayed.questions().stream().map(Replayed.Question::answer).toList();
+    private static List<Answer> answers(ReplayResult replayed) {
+        return replayed.questions().stream().map(ReplayResult.Question::answer).toList();
     }
 
-    private static int told(Replayed replayed) {
+    private static int told(ReplayResult replayed) {
         return replayed.trace().orElseThrow().transitions().size();
     }
 

@@ -150,7 +150,7 @@ class ReplayTest {
         var silent = Parcels.replayed(HEAVY);
         assertEquals(
                 List.of("NotTooHeavy"),
-                silent.broken().stream().map(Replayed.Broken::claim).toList());
+                silent.broken().stream().map(ReplayResult.Broken::claim).toList());
         assertTrue(
                 silent.problems().getFirst().startsWith("parcels.scenario:9: claim NotTooHeavy"));
 

@@ -4,6 +4,29 @@ import com.google.common.collect.ImmutableMap;
 
 import dev.ironwright.invariants.report.Version;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.launcher.cli.analysis.EstimateCommand;
+import dev.ironwright.launcher.cli.analysis.InductCommand;
+import dev.ironwright.launcher.cli.analysis.MutateCommand;
+import dev.ironwright.launcher.cli.analysis.SimulateCommand;
+import dev.ironwright.launcher.cli.analysis.StatesCommand;
+import dev.ironwright.launcher.cli.check.CheckCommand;
+import dev.ironwright.launcher.cli.check.FailureReport;
+import dev.ironwright.launcher.cli.check.LivenessCommand;
+import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.course.CourseCommand;
+import dev.ironwright.launcher.cli.course.GradeCommand;
+import dev.ironwright.launcher.cli.server.ClusterCommand;
+import dev.ironwright.launcher.cli.server.ConformCommand;
+import dev.ironwright.launcher.cli.server.GenerateCommand;
+import dev.ironwright.launcher.cli.server.RunCommand;
+import dev.ironwright.launcher.cli.trace.ReduceCommand;
+import dev.ironwright.launcher.cli.trace.ScenarioCommand;
+import dev.ironwright.launcher.cli.trace.TraceCommand;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessOutput;
 
@@ -142,7 +165,7 @@ public final class Commands {
     }
 
     /// The description of a command with what all have: its name and help.
-    static CommandSpec described(String name) {
+    public static CommandSpec described(String name) {
         return described(name, Optional.ofNullable(ALL.get(name)).orElseThrow().get());
     }
 

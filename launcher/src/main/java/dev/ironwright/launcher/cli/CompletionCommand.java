@@ -3,7 +3,12 @@ package dev.ironwright.launcher.cli;
 import com.google.common.collect.ImmutableMap;
 
 import dev.ironwright.invariants.options.OptionException;
-import dev.ironwright.launcher.cli.ScenarioChoice.BuiltIn;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.trace.ScenarioChoice;
+import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltIn;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
 
@@ -77,8 +82,8 @@ final class CompletionCommand implements Command {
         var shell = given.parameter(0).orElseThrow();
         switch (shell) {
             case "bash" -> console.out().print(bash());
-            case "zsh" -> console.say(new Zsh(commands()).lines());
-            case "fish" -> console.say(new Fish(commands()).lines());
+            case "zsh" -> console.say(new ZshCompletion(commands()).lines());
+            case "fish" -> console.say(new FishCompletion(commands()).lines());
             default -> throw OptionException.noSuchValue("completion", shell, "one of " + SHELLS);
         }
         return ExitCode.OK;

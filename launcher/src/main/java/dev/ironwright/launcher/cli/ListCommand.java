@@ -1,5 +1,10 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ListJson;
 import dev.ironwright.launcher.text.ListText;

@@ -1,6 +1,10 @@
 package dev.ironwright.launcher.cli;
 
 import dev.ironwright.invariants.report.Version;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,6 +2,11 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.Version;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.generator.project.NewProject;
 import dev.ironwright.protocols.generator.project.ProjectName;

@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.report.text.LineWrapper.padded;
 import dev.ironwright.invariants.options.Program;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.common.ExitCode;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.launcher.cli.common.Format;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

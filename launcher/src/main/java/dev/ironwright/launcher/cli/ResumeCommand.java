@@ -2,6 +2,15 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.launcher.cli.check.CheckArguments;
+import dev.ironwright.launcher.cli.check.CheckCommand;
+import dev.ironwright.launcher.cli.check.CheckpointArguments;
+import dev.ironwright.launcher.cli.check.ClusterProcess;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.loader.Library;
 
@@ -53,13 +62,13 @@ final class ResumeCommand implements Command {
         var folder = Path.of(given.parameter(0).orElseThrow());
         var saved = CheckpointFolder.read(folder);
         var type = saved.subject().getOrDefault("model", "");
-        var words = Resumption.words(saved.request(), type, given.options());
+        var words = CheckpointArguments.words(saved.request(), type, given.options());
         var line = new CommandLine(Commands.described("check")).setOverwrittenOptionsAllowed(true);
         var asked = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
         if (ClusterProcess.isNeeded(asked)) {
             return new ClusterProcess(console).run("resume", given);
         }
-        var request = CheckRequest.of(asked);
+        var request = CheckArguments.of(asked);
         var goingOn = request.resuming(folder, words, asked);
         try {
             return CheckCommand.run(goingOn, asked, console);

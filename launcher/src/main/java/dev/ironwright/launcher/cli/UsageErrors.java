@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli;
 
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.trace.ScenarioChoice;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
 

@@ -3,6 +3,11 @@ package dev.ironwright.launcher.cli;
 import com.google.common.base.Throwables;
 
 import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessEnvironment;
 import dev.ironwright.workbench.WorkbenchApp;

@@ -6,8 +6,8 @@ import static dev.ironwright.launcher.console.ProcessEnvironment.Stream.OUT;
 import dev.ironwright.invariants.options.Program;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.invariants.report.text.DocumentText;
-import dev.ironwright.invariants.report.text.Plain;
 
 import java.io.PrintStream;
 import java.util.List;
@@ -32,7 +32,7 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment aroun
 
     /// Prints a line of the result.
     public void say(String line) {
-        out.println(Plain.text(Program.named(line), ink()));
+        out.println(ControlCharacters.text(Program.named(line), ink()));
     }
 
     /// Prints lines of the result.
@@ -47,7 +47,7 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment aroun
 
     /// Prints a line that is no part of the result.
     public void note(String line) {
-        err.println(Plain.text(Program.named(line), errInk()));
+        err.println(ControlCharacters.text(Program.named(line), errInk()));
     }
 
     /// Prints lines that are no part of the result.

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Replay;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
 import dev.ironwright.protocols.loader.LoadException;
@@ -82,7 +82,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
         return lines;
     }
 
-    private static Outcome judged(Level level, Replayed replayed) {
+    private static Outcome judged(Level level, ReplayResult replayed) {
         var detail = new ArrayList<String>();
         var missed = new ArrayList<String>();
         for (var question : replayed.questions()) {
@@ -135,12 +135,12 @@ record ScenarioCheck(Lab lab, Submission submission) {
                 });
     }
 
-    private static Outcome shown(Level level, Optional<String> claim, Replayed replayed) {
+    private static Outcome shown(Level level, Optional<String> claim, ReplayResult replayed) {
         var shown =
                 Stream.concat(
-                                replayed.broken().stream().map(Replayed.Broken::claim),
+                                replayed.broken().stream().map(ReplayResult.Broken::claim),
                                 replayed.checks().stream()
-                                        .filter(Replayed.Asked::passed)
+                                        .filter(ReplayResult.Asked::passed)
                                         .flatMap(each -> broken(each.line().assertion())))
                         .toList();
         var found =
@@ -201,7 +201,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
     }
 
     /// Replays it on the model that it names from a folder.
-    private static Replayed replayed(Path folder, Scenario scenario) {
+    private static ReplayResult replayed(Path folder, Scenario scenario) {
         try {
             var loaded = loaded(folder, scenario.model());
             var bounds = loaded.variant().map(Variant::settings).orElse(Map.<String, String>of());

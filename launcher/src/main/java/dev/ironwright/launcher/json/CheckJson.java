@@ -44,7 +44,7 @@ public final class CheckJson {
         json.addProperty("search", report.plan().order().label());
         order(json, report.partialOrder());
         json.add("refinement", RefinementJson.of(report.verdict()));
-        json.add("failures", WhyJson.of(broken(report), report.instance()));
+        json.add("failures", ClaimFailureJson.of(broken(report), report.instance()));
         json.add("warnings", CoverageJson.warnings(report));
         json.add("shrunkFrom", orNull(report.remarks().shrunkFrom()));
         json.add("forecast", orNull(report.remarks().forecast().map(CheckJson::forecast)));
@@ -69,7 +69,7 @@ public final class CheckJson {
         json.add("shrunkFrom", JsonNull.INSTANCE);
         json.add("forecast", JsonNull.INSTANCE);
         json.add("trace", JsonNull.INSTANCE);
-        EdgeJson.addTo(json, Edge.NONE);
+        PruningJson.addTo(json, Edge.NONE);
         json.add("boundedBy", new JsonArray());
         json.add("violations", new JsonArray());
         return json;

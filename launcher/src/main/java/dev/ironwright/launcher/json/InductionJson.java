@@ -7,9 +7,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.induction.Copies;
 import dev.ironwright.invariants.induction.InductionAnswer;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.PacketCopyBound;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
@@ -101,11 +101,11 @@ public final class InductionJson {
         return json;
     }
 
-    private static JsonObject copies(Copies each) {
+    private static JsonObject copies(PacketCopyBound each) {
         var json = new JsonObject();
         json.addProperty("message", each.message());
         json.addProperty("copies", each.label());
-        if (each.most() instanceof Copies.Most.Any(var why)) {
+        if (each.most() instanceof PacketCopyBound.Most.Any(var why)) {
             json.addProperty("why", why);
         }
         return json;

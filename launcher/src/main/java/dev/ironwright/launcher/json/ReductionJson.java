@@ -3,10 +3,10 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
-import dev.ironwright.invariants.reduction.Breach;
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
 import dev.ironwright.invariants.reduction.Reduction.Reduced;
+import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.List;
 
@@ -40,7 +40,7 @@ public final class ReductionJson {
     }
 
     /// A log that breaks the obligation.
-    public static JsonObject of(String file, EventLog log, Breach breach) {
+    public static JsonObject of(String file, EventLog log, ReductionViolation breach) {
         var json = begun(file, "refused", log);
         json.addProperty("rule", breach.rule().label());
         json.add("first", EventLogJson.of(breach.first()));

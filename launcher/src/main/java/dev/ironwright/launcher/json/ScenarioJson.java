@@ -10,7 +10,7 @@ import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.model.Instance;
 
@@ -31,7 +31,10 @@ public final class ScenarioJson {
     /// @param way what became of the search for a way on, when one was wanted
     /// @param trace all steps in the Informal Trace Format
     public static JsonObject of(
-            Replayed replayed, Optional<Way> way, Instance instance, Optional<JsonObject> trace) {
+            ReplayResult replayed,
+            Optional<Way> way,
+            Instance instance,
+            Optional<JsonObject> trace) {
         var scenario = replayed.scenario();
         var json = new JsonObject();
         json.addProperty("title", scenario.title());
@@ -49,7 +52,7 @@ public final class ScenarioJson {
         return json;
     }
 
-    private static JsonArray questions(List<Replayed.Question> questions) {
+    private static JsonArray questions(List<ReplayResult.Question> questions) {
         var array = new JsonArray();
         for (var question : questions) {
             var json = new JsonObject();
@@ -68,7 +71,7 @@ public final class ScenarioJson {
         return lines.stream().filter(Line.Play.class::isInstance).map(Line::toString).toList();
     }
 
-    private static JsonArray notes(List<Replayed.Told> notes) {
+    private static JsonArray notes(List<ReplayResult.Told> notes) {
         var array = new JsonArray();
         for (var note : notes) {
             var json = new JsonObject();
@@ -79,7 +82,7 @@ public final class ScenarioJson {
         return array;
     }
 
-    private static JsonArray checks(List<Replayed.Asked> checks) {
+    private static JsonArray checks(List<ReplayResult.Asked> checks) {
         var array = new JsonArray();
         for (var check : checks) {
             var json = new JsonObject();

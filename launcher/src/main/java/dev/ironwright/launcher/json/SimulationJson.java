@@ -46,8 +46,8 @@ public final class SimulationJson {
                 report.verdict() instanceof Verdict.Violated violated
                         ? new StateClaims(instance).leavingOut(violated.trace().last())
                         : List.<String>of();
-        json.add("beyond", EdgeJson.texts(beyond));
-        json.add("boundedBy", EdgeJson.bounds(instance));
+        json.add("beyond", PruningJson.texts(beyond));
+        json.add("boundedBy", PruningJson.bounds(instance));
         json.add(
                 "undecided",
                 LivenessJson.texts(Undecided.of(instance.model(), report.reach().goals())));

@@ -18,7 +18,7 @@ public final class ViolationJson {
         var json = new JsonObject();
         VerdictJson.addTo(json, report.verdict(), report.instance());
         json.remove("complete");
-        json.add("beyond", EdgeJson.texts(report.remarks().edge().beyond()));
+        json.add("beyond", PruningJson.texts(report.remarks().edge().beyond()));
         json.add("trace", CheckJson.orNull(trace));
         return json;
     }

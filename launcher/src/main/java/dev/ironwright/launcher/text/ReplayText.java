@@ -4,12 +4,12 @@ import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.itf.Replay.Answer;
-import dev.ironwright.invariants.itf.Replay.Reason;
+import dev.ironwright.invariants.itf.ItfReplay.Answer;
+import dev.ironwright.invariants.itf.ItfReplay.Reason;
 import dev.ironwright.invariants.liveness.ChainProgress;
+import dev.ironwright.invariants.report.DisabledActions;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.WhyNot;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
@@ -70,7 +70,7 @@ public final class ReplayText {
             return List.of();
         }
         var lines = new ArrayList<>(List.of("Progress along the liveness proof chains:"));
-        lines.addAll(new WhereaboutsText(instance, style).lines(courses, 1));
+        lines.addAll(new ChainPositionText(instance, style).lines(courses, 1));
         lines.add("");
         return lines;
     }
@@ -105,7 +105,7 @@ public final class ReplayText {
             }
             case Reason.NotEnabled(var disabled) -> {
                 var lines = refused(state, told(event) + " is not enabled:");
-                WhyNot.lines(instance, disabled)
+                DisabledActions.lines(instance, disabled)
                         .forEach(it -> lines.addAll(fold("  " + it, "    ")));
                 yield lines;
             }

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.model.Instance;
 
@@ -38,7 +38,7 @@ public final class ScenarioText {
     /// The lines of a replay.
     ///
     /// @param model as named on the command line
-    public List<String> lines(Replayed replayed, String model) {
+    public List<String> lines(ReplayResult replayed, String model) {
         var lines = new ArrayList<String>();
         lines.add(style.strong(replayed.scenario().title()));
         replayed.scenario().story().lines().forEach(lines::add);
@@ -59,7 +59,7 @@ public final class ScenarioText {
     }
 
     /// Lists the steps after an unanswered question, without revealing their states.
-    private List<String> untold(Replayed replayed) {
+    private List<String> untold(ReplayResult replayed) {
         var lines = new ArrayList<String>();
         int told = replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
         if (replayed.next().isEmpty() || told < 0 && replayed.stop().isPresent()) {
@@ -80,7 +80,7 @@ public final class ScenarioText {
         return lines;
     }
 
-    private List<String> untold(Replayed replayed, Line line, int position) {
+    private List<String> untold(ReplayResult replayed, Line line, int position) {
         return switch (line) {
             case Line.Play play ->
                     fold(
@@ -105,7 +105,7 @@ public final class ScenarioText {
     }
 
     /// The notes, checks and questions at a position, in the order of the file.
-    private List<String> told(Replayed replayed, int position) {
+    private List<String> told(ReplayResult replayed, int position) {
         var lines = new TreeMap<Integer, List<String>>();
         for (var note : replayed.notes()) {
             if (note.position() == position) {
@@ -130,7 +130,7 @@ public final class ScenarioText {
         return fold(INDENT + style.careful("* "), "", List.of(text));
     }
 
-    private List<String> question(Replayed.Question question) {
+    private List<String> question(ReplayResult.Question question) {
         var mark =
                 switch (question.answer()) {
                     case RIGHT -> style.good("✓ ");
@@ -141,7 +141,7 @@ public final class ScenarioText {
                 INDENT + mark, "", List.of(question.line().toString().replaceFirst("ask: ", "")));
     }
 
-    private List<String> check(Replayed.Asked check) {
+    private List<String> check(ReplayResult.Asked check) {
         var text = check.line().assertion().toString();
         var mark = check.passed() ? style.good("✓ ") : style.bad("✗ ");
         return fold(
@@ -150,7 +150,7 @@ public final class ScenarioText {
                 List.of(text + check.found().map(found -> ": " + found).orElse("")));
     }
 
-    private List<String> verdict(Replayed replayed) {
+    private List<String> verdict(ReplayResult replayed) {
         var lines = new ArrayList<String>();
         if (!replayed.passed()) {
             var answers = replayed.problems().size() == replayed.count(Answer.WRONG);
@@ -186,7 +186,7 @@ public final class ScenarioText {
                 "  ");
     }
 
-    private static String answers(Replayed replayed) {
+    private static String answers(ReplayResult replayed) {
         int answers = replayed.questions().size();
         return answers == 0 ? "" : ", " + Words.count(answers, "right answer");
     }

@@ -2,7 +2,7 @@ package dev.ironwright.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.launcher.cli.ExitCode;
+import dev.ironwright.launcher.cli.common.ExitCode;
 
 import org.junit.jupiter.api.Test;
 

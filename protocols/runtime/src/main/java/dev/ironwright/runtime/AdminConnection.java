@@ -2,6 +2,17 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.ConnectionRegistry;
+import dev.ironwright.runtime.internal.net.Dialer;
+import dev.ironwright.runtime.internal.net.Endpoint;
+import dev.ironwright.runtime.internal.net.Greeting;
+import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.Tls;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +42,8 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
         greeting =
                 new Greeting(
                         Greeting.Cluster.of(configuration),
-                        new HostName(Neighbours.CLIENT, random.nextInt(Integer.MAX_VALUE - 1)),
+                        new HostName(
+                                ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - 1)),
                         1,
                         random.nextLong());
         endpoint = new Endpoint("admin", Tls.of(configuration));
@@ -107,7 +119,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     }
 
     @Override
-    public void closed(Connection connection, Closing why, String detail) {
+    public void closed(Connection connection, CloseReason why, String detail) {
         fail(detail);
     }
 

@@ -4,6 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
 
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.Upgrade;
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.Tls;
+import dev.ironwright.runtime.internal.status.ServerEvents;
+import dev.ironwright.runtime.internal.status.ServerLog;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -86,7 +97,7 @@ final class AdminService {
         return delay;
     }
 
-    void closed(Connection connection, Closing why, String detail) {
+    void closed(Connection connection, CloseReason why, String detail) {
         images.keySet().remove(connection);
         if (connection.equals(pausedBy)) {
             pausedBy = null;

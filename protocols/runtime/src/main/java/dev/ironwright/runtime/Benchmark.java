@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.gson.Gson;
 
+import dev.ironwright.runtime.internal.status.ClusterResourceUsage;
+
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
@@ -141,13 +143,13 @@ public final class Benchmark {
                     }
                 });
         warmUp(load.warmUp);
-        var before = ServerUse.now(configuration);
+        var before = ClusterResourceUsage.now(configuration);
         long begin = System.nanoTime();
         measuring = true;
         Thread.sleep(load.time);
         measuring = false;
         double nanos = System.nanoTime() - begin;
-        var after = ServerUse.now(configuration);
+        var after = ClusterResourceUsage.now(configuration);
         over = true;
         clients.getFirst().close();
         long requests = latencies.getTotalCount();
@@ -171,7 +173,8 @@ public final class Benchmark {
         }
     }
 
-    private static double perRequest(ServerUse then, ServerUse now, long requests) {
+    private static double perRequest(
+            ClusterResourceUsage then, ClusterResourceUsage now, long requests) {
         return (double) (now.processorMicros() - then.processorMicros()) / Math.max(1, requests);
     }
 

@@ -1,6 +1,8 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.Conversation.Question;
+import dev.ironwright.runtime.internal.net.Endpoint;
+import dev.ironwright.runtime.internal.session.RequestTracker.Question;
+import dev.ironwright.runtime.internal.session.SessionPool;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -184,7 +186,8 @@ public final class Client implements AutoCloseable {
         return pool.leader();
     }
 
-    Endpoint endpoint() {
+    /// @hidden for the internal packages only
+    public Endpoint endpoint() {
         return connections.endpoint();
     }
 

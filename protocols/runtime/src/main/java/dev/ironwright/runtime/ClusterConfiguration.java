@@ -1,5 +1,8 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.config.ClusterReader;
+import dev.ironwright.runtime.internal.config.ConfigurationFile;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;

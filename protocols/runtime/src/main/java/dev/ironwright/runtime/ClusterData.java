@@ -1,6 +1,10 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.HostState;
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.Upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;

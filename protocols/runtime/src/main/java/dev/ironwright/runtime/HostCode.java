@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.CodeDigest;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,18 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.disk.NoJournal;
+import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.FrameQueue;
+import dev.ironwright.runtime.internal.host.Handshake;
+import dev.ironwright.runtime.internal.host.HeldFrames;
+import dev.ironwright.runtime.internal.host.HostClock;
+import dev.ironwright.runtime.internal.host.HostTurn;
+import dev.ironwright.runtime.internal.host.Link;
+import dev.ironwright.runtime.internal.host.RequestBatching;
+import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
+import dev.ironwright.runtime.internal.host.SessionExpiry;
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.session.SessionHost;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +55,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final HostTurn hostTurn;
     private final Map<HostName, Link> links = new HashMap<>();
     private final List<Link> allLinks = new ArrayList<>();
-    private final Inbox fromServers;
-    private final Inbox fromClients;
+    private final FrameQueue fromServers;
+    private final FrameQueue fromClients;
     private final HeldFrames held = new HeldFrames();
     private final RequestBatching batching = new RequestBatching();
     private @Nullable CompletableFuture<?> writing;
@@ -84,8 +96,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 links.put(peer.name, allLinks.getLast());
             }
         }
-        fromServers = new Inbox(Integer.MAX_VALUE, 2 * Link.WINDOW_BYTES * setup.hosts().size());
-        fromClients = new Inbox(options.clientPackets(), options.bytesPerPeer());
+        fromServers =
+                new FrameQueue(Integer.MAX_VALUE, 2 * Link.WINDOW_BYTES * setup.hosts().size());
+        fromClients = new FrameQueue(options.clientPackets(), options.bytesPerPeer());
     }
 
     /// Creates a loop and recovers its host from the journal. On failure, the caller must close

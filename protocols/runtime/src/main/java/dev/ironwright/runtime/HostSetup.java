@@ -1,5 +1,10 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.StoredTypes;
+import dev.ironwright.runtime.internal.host.Upgrade;
+import dev.ironwright.runtime.internal.session.SessionHost;
+
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,7 +20,7 @@ import java.util.TreeMap;
 public record HostSetup(
         HostCode code, HostName self, List<HostName> hosts, Map<String, String> parameters) {
 
-    /// The version of the journal and snapshot formats. See [Change].
+    /// The version of the journal and snapshot formats. See `JournalRecordType`.
     private static final String FORMAT = "1";
 
     /// @throws IllegalArgumentException if `hosts` lacks `self` or contains duplicates
@@ -31,12 +36,14 @@ public record HostSetup(
         }
     }
 
-    Host start() {
+    /// @hidden for the internal packages only
+    public Host start() {
         var host = code.start(self, hosts, parameters);
         return code.expiresSessions() ? new SessionHost(this, host) : host;
     }
 
-    Host restore(byte[] state) throws IOException {
+    /// @hidden for the internal packages only
+    public Host restore(byte[] state) throws IOException {
         return Snapshots.withLargeStack(() ->
                 code.expiresSessions()
                         ? SessionHost.restore(this, state)
@@ -44,7 +51,8 @@ public record HostSetup(
     }
 
     /// Returns a mutable copy of the parameters, including defaults.
-    Map<String, String> allParameters() {
+    /// @hidden for the internal packages only
+    public Map<String, String> allParameters() {
         var all = new TreeMap<>(code.parameters());
         all.putAll(parameters);
         return all;

@@ -6,7 +6,8 @@ public final class HostStoppedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    HostStoppedException(String message) {
+    /// @hidden for the internal packages only
+    public HostStoppedException(String message) {
         super(message);
     }
 

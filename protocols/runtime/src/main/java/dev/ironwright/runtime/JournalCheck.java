@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.disk.Journal;
+import dev.ironwright.runtime.internal.host.DurableHost;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;

@@ -3,6 +3,8 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.disk.NoJournal;
+import dev.ironwright.runtime.internal.redis.RedisListener;
+import dev.ironwright.runtime.internal.status.ServerLog;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,14 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.ConnectionRegistry;
+import dev.ironwright.runtime.internal.net.Dialer;
+import dev.ironwright.runtime.internal.net.Endpoint;
+import dev.ironwright.runtime.internal.net.Greeting;
+import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.Tls;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +55,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
         this.configuration = configuration;
         this.endpoint = endpoint;
         var random = ThreadLocalRandom.current();
-        var first = new HostName(Neighbours.CLIENT, random.nextInt(Integer.MAX_VALUE - sessions));
+        var first =
+                new HostName(
+                        ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - sessions));
         hello =
                 new Greeting(
                         Greeting.Cluster.of(configuration), first, sessions, random.nextLong());
@@ -58,7 +69,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     /// @throws IOException if the TLS certificates cannot be loaded
     public static ServerConnections of(ClusterConfiguration configuration, int sessions)
             throws IOException {
-        var endpoint = new Endpoint(Neighbours.CLIENT, Tls.of(configuration));
+        var endpoint = new Endpoint(ConnectionRegistry.CLIENT, Tls.of(configuration));
         return new ServerConnections(configuration, sessions, endpoint);
     }
 
@@ -74,7 +85,8 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return next;
     }
 
-    int sessions() {
+    /// @hidden for the internal packages only
+    public int sessions() {
         return hello.names();
     }
 
@@ -83,12 +95,13 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     /// Flushes and disconnects for good, but leaves the thread running.
-    void retire() {
+    /// @hidden for the internal packages only
+    public void retire() {
         retired = true;
         dialers.forEach(Dialer::stop);
         flush();
         List.copyOf(servers.values())
-                .forEach(it -> it.close(Closing.HERE, "the sessions have ended"));
+                .forEach(it -> it.close(CloseReason.HERE, "the sessions have ended"));
     }
 
     /// Connects to all servers, and keeps reconnecting until closed.
@@ -111,7 +124,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
     /// The name of a session, counted from 0.
     public HostName session(int number) {
-        return new HostName(Neighbours.CLIENT, hello.host().index() + number);
+        return new HostName(ConnectionRegistry.CLIENT, hello.host().index() + number);
     }
 
     /// The number of the session that has this name.
@@ -194,7 +207,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         @Override
         public int greeted(Connection connection, Greeting other) throws RefusedException {
             if (retired) {
-                throw new RefusedException(Closing.HERE, "the sessions have ended");
+                throw new RefusedException(CloseReason.HERE, "the sessions have ended");
             }
             hello.checkSameCluster(other);
             other.checkIs(server);
@@ -208,17 +221,17 @@ public final class ServerConnections implements Executor, AutoCloseable {
         @Override
         public void received(Connection connection, int client, byte[] frame)
                 throws RefusedException {
-            if (!Neighbours.owns(hello, client)) {
+            if (!ConnectionRegistry.owns(hello, client)) {
                 throw new RefusedException(
-                        Closing.WRONG_NAME,
+                        CloseReason.WRONG_NAME,
                         "%s sent a reply addressed to another client".formatted(server));
             }
-            var session = new HostName(Neighbours.CLIENT, client);
+            var session = new HostName(ConnectionRegistry.CLIENT, client);
             connection.heard(listener.received(server, session, frame));
         }
 
         @Override
-        public void closed(Connection connection, Closing why, String detail) {
+        public void closed(Connection connection, CloseReason why, String detail) {
             problems.put(server, detail);
             if (servers.remove(server, connection)) {
                 listener.disconnected(server);

@@ -9,7 +9,8 @@ public final class SessionExpiredException extends IllegalStateException {
 
     private final long floor;
 
-    SessionExpiredException(HostName server, long floor) {
+    /// @hidden for the internal packages only
+    public SessionExpiredException(HostName server, long floor) {
         super(
                 "the session has expired at %s. Check whether the request was executed before repeating it"
                         .formatted(server));
@@ -17,7 +18,8 @@ public final class SessionExpiredException extends IllegalStateException {
     }
 
     /// Returns a number that the requests of new sessions must exceed.
-    long floor() {
+    /// @hidden for the internal packages only
+    public long floor() {
         return floor;
     }
 }

@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.ironwright.runtime.internal.status.Metrics;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,6 +2,8 @@ package dev.ironwright.runtime;
 
 import com.google.gson.JsonObject;
 
+import dev.ironwright.runtime.internal.status.StepValues;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;

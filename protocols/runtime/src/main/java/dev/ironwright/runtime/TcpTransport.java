@@ -1,5 +1,15 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.ConnectionRegistry;
+import dev.ironwright.runtime.internal.net.Datagrams;
+import dev.ironwright.runtime.internal.net.Dialer;
+import dev.ironwright.runtime.internal.net.Endpoint;
+import dev.ironwright.runtime.internal.net.Greeting;
+import dev.ironwright.runtime.internal.net.RefusedException;
+import dev.ironwright.runtime.internal.net.Tls;
+
 import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +35,9 @@ import java.util.function.LongUnaryOperator;
 /// configuration. Small frames can use UDP instead; see [Datagrams].
 public final class TcpTransport implements Transport, AutoCloseable {
 
-    static final int SERVER_FRAME = 1 << 28;
+    /// @hidden for the internal packages only
+    public static final int SERVER_FRAME = 1 << 28;
+
     static final int CLIENT_FRAME = 1 << 24;
     private static final int QUEUE = 1 << 26;
     private static final int MOST_CONNECTIONS = 10_000;
@@ -37,7 +49,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final HostName self;
     private final List<HostName> servers;
     private final Greeting hello;
-    private final Neighbours neighbours;
+    private final ConnectionRegistry neighbours;
     private final Endpoint endpoint;
     private final InetSocketAddress address;
     private final Optional<Datagrams> datagrams;
@@ -69,7 +81,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
                         self,
                         1,
                         ThreadLocalRandom.current().nextLong());
-        neighbours = new Neighbours(self, servers);
+        neighbours = new ConnectionRegistry(self, servers);
         endpoint = new Endpoint(self.toString(), Tls.of(configuration));
         try {
             address = endpoint.listen(configuration.address(self), this::accept);
@@ -133,7 +145,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private Connection accept(Channel channel) {
         var connection = new Connection(channel, new Owner(null), QUEUE);
         if (endpoint.connections() >= MOST_CONNECTIONS) {
-            connection.close(Closing.TOO_MANY, "there are too many connections");
+            connection.close(CloseReason.TOO_MANY, "there are too many connections");
         }
         return connection;
     }
@@ -203,9 +215,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
         }
         if (!connection.send(to.index(), frame)) {
             lost++;
-            if (to.role().equals(Neighbours.CLIENT)) {
+            if (to.role().equals(ConnectionRegistry.CLIENT)) {
                 connection.close(
-                        Closing.TOO_SLOW, "the client is reading its responses too slowly");
+                        CloseReason.TOO_SLOW, "the client is reading its responses too slowly");
             }
         }
     }
@@ -251,7 +263,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         @Override
         public int greeted(Connection connection, Greeting other) throws RefusedException {
             if (runner == null) {
-                throw new RefusedException(Closing.HERE, self + " has not started yet");
+                throw new RefusedException(CloseReason.HERE, self + " has not started yet");
             }
             hello.checkSameCluster(other);
             if (dialed != null) {
@@ -262,7 +274,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 connection.send(0, hello.bytes());
                 connection.flush();
             }
-            if (other.host().role().equals(Neighbours.CLIENT)) {
+            if (other.host().role().equals(ConnectionRegistry.CLIENT)) {
                 if (neighbours.clients() > INLINE_CLIENTS) {
                     endpoint.offload(connection);
                 }
@@ -295,19 +307,19 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
         private HostName source(Connection connection, int client) throws RefusedException {
             var peer = connection.peer();
-            if (peer == null || !peer.host().role().equals(Neighbours.CLIENT)) {
+            if (peer == null || !peer.host().role().equals(ConnectionRegistry.CLIENT)) {
                 return peer == null ? self : peer.host();
             }
-            if (!Neighbours.owns(peer, client)) {
+            if (!ConnectionRegistry.owns(peer, client)) {
                 throw new RefusedException(
-                        Closing.WRONG_NAME,
+                        CloseReason.WRONG_NAME,
                         "a client used a session name that it had not reserved");
             }
-            return new HostName(Neighbours.CLIENT, client);
+            return new HostName(ConnectionRegistry.CLIENT, client);
         }
 
         @Override
-        public void closed(Connection connection, Closing why, String detail) {
+        public void closed(Connection connection, CloseReason why, String detail) {
             neighbours.leave(connection);
             datagrams.ifPresent(udp -> udp.remove(connection));
             endpoint.count(why);

@@ -1,5 +1,8 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

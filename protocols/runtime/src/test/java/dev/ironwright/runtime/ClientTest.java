@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.internal.session.RequestTracker;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,9 +140,9 @@ final class ClientTest {
         var server = new HostName("replica", 0);
         var sent = new ArrayList<Host.Sent>();
         var conversation =
-                new Conversation(ECHO.session(server, List.of(server), Map.of()), sent::add);
+                new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
         var answer = new CompletableFuture<byte[]>();
-        conversation.ask(new Conversation.Question(new byte[1], answer), 0);
+        conversation.ask(new RequestTracker.Question(new byte[1], answer), 0);
         conversation.tick(PATIENCE.toNanos());
         assertEquals(2, sent.size());
         answer.cancel(false);

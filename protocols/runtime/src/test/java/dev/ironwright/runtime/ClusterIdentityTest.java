@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.PeerProfile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.Greeting;
+
 import io.netty.channel.embedded.EmbeddedChannel;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +58,7 @@ final class ConnectionTest {
         }
 
         @Override
-        public void closed(Connection with, Closing why, String detail) {}
+        public void closed(Connection with, CloseReason why, String detail) {}
     }
 
     @BeforeEach

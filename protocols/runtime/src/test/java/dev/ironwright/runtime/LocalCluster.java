@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Runs a test cluster in this process, on ephemeral ports.
-final class LocalCluster implements AutoCloseable {
+public final class LocalCluster implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -30,7 +30,7 @@ final class LocalCluster implements AutoCloseable {
     private final Map<HostName, InetSocketAddress> addresses = new LinkedHashMap<>();
     private final Map<HostName, RunningServer> running = new LinkedHashMap<>();
 
-    LocalCluster(HostCode code, int servers) throws IOException {
+    public LocalCluster(HostCode code, int servers) throws IOException {
         this(code, servers, Optional.empty(), _ -> Optional.empty());
     }
 
@@ -81,7 +81,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /// What a client needs that has no certificate.
-    ClusterConfiguration configuration() {
+    public ClusterConfiguration configuration() {
         return configuration(Optional.empty());
     }
 

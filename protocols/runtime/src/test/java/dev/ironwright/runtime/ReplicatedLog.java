@@ -2,6 +2,9 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

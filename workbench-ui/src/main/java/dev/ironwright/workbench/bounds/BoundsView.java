@@ -53,7 +53,10 @@ public final class BoundsView extends VBox {
 
     private VBox form(FormViewModel model) {
         var form =
-                new VBox(fields, new ClaimsView(model.claims()), new OptionsView(model.options()));
+                new VBox(
+                        fields,
+                        new ClaimSelectionView(model.claims()),
+                        new OptionsView(model.options()));
         form.getStyleClass().add("form");
         return form;
     }

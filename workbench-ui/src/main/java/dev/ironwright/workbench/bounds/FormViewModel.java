@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class FormViewModel {
 
     private final BoundsViewModel bounds = new BoundsViewModel();
-    private final ClaimsViewModel claims = new ClaimsViewModel();
+    private final ClaimSelectionViewModel claims = new ClaimSelectionViewModel();
     private final OptionsViewModel options = new OptionsViewModel();
     private final StringBinding command;
     private final StringBinding problem;
@@ -66,7 +66,7 @@ public final class FormViewModel {
         return bounds;
     }
 
-    public ClaimsViewModel claims() {
+    public ClaimSelectionViewModel claims() {
         return claims;
     }
 
@@ -105,7 +105,8 @@ public final class FormViewModel {
         classPath.set(Loader.classPath(model.model()));
         var initial = model.variant().map(Variant::settings).orElse(Map.of());
         var type = model.model().bounds();
-        var docs = model.sources().doc(type.record()).map(Docs::parameters).orElse(Map.of());
+        var docs =
+                model.sources().doc(type.record()).map(ParameterDocs::parameters).orElse(Map.of());
         bounds.show(type, initial, keep, docs);
         claims.show(model, without);
     }

@@ -7,7 +7,8 @@ import dev.ironwright.invariants.report.Words;
 ///
 /// @param doc the claim's doc comment, or empty
 /// @param working whether the claim is being checked
-public record ClaimRow(String name, ClaimKind kind, String doc, Finding finding, boolean working) {
+public record ClaimRow(
+        String name, ClaimKind kind, String doc, ClaimFinding finding, boolean working) {
 
     String tuples() {
         return finding.evidence().isEmpty() ? "" : Words.count(finding.tuples());
@@ -17,7 +18,7 @@ public record ClaimRow(String name, ClaimKind kind, String doc, Finding finding,
         return finding.evidence().map(it -> Words.duration(it.time())).orElse("");
     }
 
-    ClaimRow with(Finding other) {
+    ClaimRow with(ClaimFinding other) {
         return new ClaimRow(name, kind, doc, other, false);
     }
 

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;

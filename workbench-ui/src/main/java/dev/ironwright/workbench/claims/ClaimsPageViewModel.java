@@ -38,7 +38,8 @@ public final class ClaimsPageViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<String>> selected =
             new SimpleObjectProperty<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<Reason>> why = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<ReportLine>> why =
+            new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Task>> task =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper remark = new ReadOnlyStringWrapper("");
@@ -81,7 +82,7 @@ public final class ClaimsPageViewModel {
     }
 
     /// Why the selected claim is as it is.
-    public ReadOnlyObjectProperty<List<Reason>> whyProperty() {
+    public ReadOnlyObjectProperty<List<ReportLine>> whyProperty() {
         return why.getReadOnlyProperty();
     }
 
@@ -136,7 +137,7 @@ public final class ClaimsPageViewModel {
                 claim.name(),
                 ClaimKind.of(model.model(), claim.name()),
                 model.sources().doc(claim.record()).orElse("").strip(),
-                Finding.NONE,
+                ClaimFinding.NONE,
                 false);
     }
 
@@ -161,7 +162,9 @@ public final class ClaimsPageViewModel {
         if (shown.filter(subject.model()::equals).isPresent()) {
             remark.set("");
             var evidence = new Evidence(subject, found, found.report().census().elapsed());
-            each(row -> row.with(Finding.of(row.name(), evidence).atLeast(row.finding(), subject)));
+            each(row ->
+                    row.with(
+                            ClaimFinding.of(row.name(), evidence).atLeast(row.finding(), subject)));
             if (selectedRow().filter(ClaimsPageViewModel::isWrong).isEmpty()) {
                 rows.get().stream()
                         .filter(ClaimsPageViewModel::isWrong)
@@ -212,7 +215,7 @@ public final class ClaimsPageViewModel {
 
     private void ended(Task done, Evidence evidence) {
         if (shown.filter(done.subject().model()::equals).isPresent()) {
-            put(done, claim -> Finding.of(claim, evidence));
+            put(done, claim -> ClaimFinding.of(claim, evidence));
         }
         waiting.removeIf(later -> later.claims().stream().noneMatch(this::open));
         next();
@@ -224,13 +227,13 @@ public final class ClaimsPageViewModel {
 
     private void broke(Task done, Throwable thrown) {
         var detail = "An internal error ended the check. See the notice above for details.";
-        put(done, _ -> new Finding(Outcome.UNKNOWN, detail, 0, Optional.empty()));
+        put(done, _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
         waiting.clear();
         threads.failed().accept(thrown);
         next();
     }
 
-    private void put(Task done, Function<String, Finding> finding) {
+    private void put(Task done, Function<String, ClaimFinding> finding) {
         each(row -> done.claims().contains(row.name()) ? row.with(finding.apply(row.name())) : row);
         if (selected.get().filter(done.claims()::contains).isPresent()) {
             explain();

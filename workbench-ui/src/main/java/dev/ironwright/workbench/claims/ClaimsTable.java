@@ -140,7 +140,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
             return turning;
         }
 
-        private static Node icon(Outcome outcome) {
+        private static Node icon(ClaimVerdict outcome) {
             return switch (outcome) {
                 case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
                 case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");

@@ -10,7 +10,7 @@ import dev.ironwright.workbench.claims.InductionViewModel.State;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -106,8 +106,8 @@ public final class InductionView extends ScrollPane {
                 var summary = new InductionDocument(report).summary();
                 answer.getChildren()
                         .setAll(
-                                Reason.of(subject, summary).stream()
-                                        .map(line -> new ReasonView(line, open))
+                                ReportLine.of(subject, summary).stream()
+                                        .map(line -> new ReportLineView(line, open))
                                         .toList());
                 answer.getChildren()
                         .addAll(text(subject.command(), "why-code"), matrix(subject, report));
@@ -134,7 +134,7 @@ public final class InductionView extends ScrollPane {
             name.setMinWidth(USE_PREF_SIZE);
             grid.add(name, 0, i + 1);
             var initially = new InductionDocument(report).initially(rows.get(i));
-            grid.add(text(initially.text(), ReasonView.cellStyle(initially.mood())), 1, i + 1);
+            grid.add(text(initially.text(), ReportLineView.cellStyle(initially.mood())), 1, i + 1);
         }
         for (var cell : report.matrix()) {
             grid.add(
@@ -148,7 +148,7 @@ public final class InductionView extends ScrollPane {
     private Button button(Subject subject, InductionReport report, Consecution cell) {
         var status = InductionDocument.status(cell.answer());
         var button = new Button(status.text() + "  " + Words.duration(cell.time()));
-        button.getStyleClass().addAll("matrix-cell", ReasonView.cellStyle(status.mood()));
+        button.getStyleClass().addAll("matrix-cell", ReportLineView.cellStyle(status.mood()));
         button.setMaxWidth(Double.MAX_VALUE);
         button.setOnAction(_ -> show(subject, report, cell));
         buttons.put(cell, button);
@@ -159,12 +159,12 @@ public final class InductionView extends ScrollPane {
     private void show(Subject subject, InductionReport report, Consecution cell) {
         buttons.forEach((each, button) -> button.getStyleClass().remove(SHOWN));
         Optional.ofNullable(buttons.get(cell)).ifPresent(it -> it.getStyleClass().add(SHOWN));
-        show(Reason.of(subject, new InductionDocument(report).cell(cell)));
+        show(ReportLine.of(subject, new InductionDocument(report).cell(cell)));
     }
 
-    private void show(List<Reason> lines) {
-        var views = new ArrayList<ReasonView>();
-        lines.forEach(line -> views.add(new ReasonView(line, open)));
+    private void show(List<ReportLine> lines) {
+        var views = new ArrayList<ReportLineView>();
+        lines.forEach(line -> views.add(new ReportLineView(line, open)));
         reasons.getChildren().setAll(views);
     }
 

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.induction.InductionReport;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.protocols.loader.Loaded;
@@ -129,7 +129,7 @@ public final class InductionViewModel {
         var plan = subject.plan();
         var limited =
                 plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
-                        .withMaxTime(Limits.DEFAULT.time());
+                        .withMaxTime(InductionLimits.DEFAULT.time());
         return new InductionCheck(subject.instance(), there, List.of(), limited);
     }
 

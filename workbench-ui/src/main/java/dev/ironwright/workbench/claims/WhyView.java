@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -43,8 +43,9 @@ final class WhyView extends ScrollPane {
         Panes.show(doc, !doc.getText().isEmpty());
     }
 
-    private void fill(List<Reason> reasons) {
-        lines.getChildren().setAll(reasons.stream().map(it -> new ReasonView(it, open)).toList());
+    private void fill(List<ReportLine> reasons) {
+        lines.getChildren()
+                .setAll(reasons.stream().map(it -> new ReportLineView(it, open)).toList());
         setVvalue(0);
     }
 }

@@ -5,7 +5,7 @@ import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;

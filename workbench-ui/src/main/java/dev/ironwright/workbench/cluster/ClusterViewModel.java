@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Cluster;
-import dev.ironwright.workbench.services.Cluster.Server;
-import dev.ironwright.workbench.services.Cluster.Traffic;
+import dev.ironwright.workbench.services.ServerCluster;
+import dev.ironwright.workbench.services.ServerCluster.Server;
+import dev.ironwright.workbench.services.ServerCluster.Traffic;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.Bindings;
@@ -27,7 +27,7 @@ public final class ClusterViewModel {
 
     private static final int MOST_ANSWERS = 200;
 
-    private final Cluster.Starter starter;
+    private final ServerCluster.Starter starter;
     private final Threads threads;
     private final StepsViewModel steps;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.NONE);
@@ -41,7 +41,7 @@ public final class ClusterViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final StringProperty request = new SimpleStringProperty("increment");
     private final IntegerProperty clients = new SimpleIntegerProperty();
-    private Optional<Cluster> cluster = Optional.empty();
+    private Optional<ServerCluster> cluster = Optional.empty();
     private boolean looking;
 
     /// The lifecycle phase of the cluster.
@@ -52,7 +52,7 @@ public final class ClusterViewModel {
         ENDING
     }
 
-    public ClusterViewModel(Cluster.Starter starter, Threads threads) {
+    public ClusterViewModel(ServerCluster.Starter starter, Threads threads) {
         this.starter = starter;
         this.threads = threads;
         steps = new StepsViewModel(threads);
@@ -111,7 +111,7 @@ public final class ClusterViewModel {
     /// True when the servers can be asked something.
     public BooleanBinding askable() {
         return Bindings.createBooleanBinding(
-                () -> cluster.filter(Cluster::servesClients).isPresent(), phase);
+                () -> cluster.filter(ServerCluster::servesClients).isPresent(), phase);
     }
 
     /// Starts the servers of a model.
@@ -124,7 +124,7 @@ public final class ClusterViewModel {
         open(subject, () -> starter.follow(subject.model(), subject.instance(), folder));
     }
 
-    private void open(Subject subject, Threads.Task<Cluster> opening) {
+    private void open(Subject subject, Threads.Task<ServerCluster> opening) {
         if (phase.get() != Phase.NONE) {
             return;
         }
@@ -142,7 +142,7 @@ public final class ClusterViewModel {
                 });
     }
 
-    private void started(Cluster now) {
+    private void started(ServerCluster now) {
         cluster = Optional.of(now);
         if (phase.get() == Phase.ENDING) {
             end();
@@ -177,7 +177,7 @@ public final class ClusterViewModel {
 
     /// Ends all servers before the window closes; takes as long as they need.
     public void close() {
-        cluster.ifPresent(Cluster::close);
+        cluster.ifPresent(ServerCluster::close);
         cluster = Optional.empty();
     }
 
@@ -230,7 +230,7 @@ public final class ClusterViewModel {
     public void ask() {
         var text = request.get();
         long begin = System.nanoTime();
-        cluster.filter(Cluster::servesClients)
+        cluster.filter(ServerCluster::servesClients)
                 .ifPresent(it ->
                         threads.ask(
                                 () -> it.ask(text).get(),
@@ -254,7 +254,7 @@ public final class ClusterViewModel {
 
     private void load(Number wanted) {
         var text = request.get();
-        cluster.filter(Cluster::servesClients)
+        cluster.filter(ServerCluster::servesClients)
                 .ifPresent(
                         it -> threads.background().execute(() -> it.load(wanted.intValue(), text)));
     }

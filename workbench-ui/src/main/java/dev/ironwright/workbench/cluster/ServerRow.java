@@ -4,7 +4,7 @@ import atlantafx.base.theme.Styles;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.services.Cluster.Server;
+import dev.ironwright.workbench.services.ServerCluster.Server;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.geometry.Pos;

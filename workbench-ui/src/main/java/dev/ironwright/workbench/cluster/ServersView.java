@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.services.Cluster.Server;
-import dev.ironwright.workbench.trace.StateView;
+import dev.ironwright.workbench.services.ServerCluster.Server;
+import dev.ironwright.workbench.trace.detail.StateView;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.control.Label;

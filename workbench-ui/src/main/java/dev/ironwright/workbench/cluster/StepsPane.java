@@ -5,9 +5,9 @@ import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.DisplayedTrace;
 import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.SequenceView;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.sequence.SequenceView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.collections.SetChangeListener;

@@ -11,9 +11,9 @@ import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.FollowedSteps;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.DisplayedTrace;
 import dev.ironwright.workbench.trace.PathViewModel;
 import dev.ironwright.workbench.trace.PathViewModel.Drawn;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;

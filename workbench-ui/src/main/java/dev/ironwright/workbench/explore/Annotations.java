@@ -18,7 +18,7 @@ final class Annotations {
     ///
     /// @param remarks of each state
     static List<List<Line>> announced(
-            Session session, List<ExplorationNode> way, List<List<Line>> remarks) {
+            ExplorationSession session, List<ExplorationNode> way, List<List<Line>> remarks) {
         var said = new HashSet<String>();
         var all = new ArrayList<List<Line>>();
         for (int i = 0; i < way.size(); i++) {

@@ -7,9 +7,9 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.trace.Field;
-import dev.ironwright.workbench.trace.StateCard;
-import dev.ironwright.workbench.trace.StepRow;
+import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.StateCard;
+import dev.ironwright.workbench.trace.model.StepRow;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

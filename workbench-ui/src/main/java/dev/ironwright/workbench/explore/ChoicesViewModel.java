@@ -61,7 +61,7 @@ public final class ChoicesViewModel {
     }
 
     /// Loads the enabled steps, then the disabled ones, which can be far more numerous.
-    void ask(BackgroundJob<?> job, Session now, Consumer<Throwable> fail) {
+    void ask(BackgroundJob<?> job, ExplorationSession now, Consumer<Throwable> fail) {
         var instance = now.subject().instance();
         var available = AvailableSteps.of(now.visits().current());
         var state = available.visit().state();

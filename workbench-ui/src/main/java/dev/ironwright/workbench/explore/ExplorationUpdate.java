@@ -24,7 +24,7 @@ public record ExplorationUpdate(
                             new VisitReplay(
                                     before.subject().instance(), subject.instance(), exploration);
                     var visits = version.replay(before.visits(), initial);
-                    return new Session(subject, exploration, initial, visits);
+                    return new ExplorationSession(subject, exploration, initial, visits);
                 },
                 next -> {
                     // Unless one has gone over to another exploration in the meantime.

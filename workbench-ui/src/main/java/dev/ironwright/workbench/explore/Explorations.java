@@ -11,7 +11,7 @@ import java.util.Optional;
 final class Explorations {
 
     /// An exploration and a position in its tree.
-    record Place(Session session, ExplorationNode visit) {
+    record Place(ExplorationSession session, ExplorationNode visit) {
         private boolean is(Place other) {
             return visit == other.visit;
         }
@@ -26,7 +26,7 @@ final class Explorations {
 
     private final Deque<Change> done = new ArrayDeque<>();
     private final Deque<Change> undone = new ArrayDeque<>();
-    private final List<Session> all = new ArrayList<>();
+    private final List<ExplorationSession> all = new ArrayList<>();
     private Optional<Place> here = Optional.empty();
     private Optional<Place> left = Optional.empty();
 
@@ -64,7 +64,7 @@ final class Explorations {
                 .anyMatch(last -> last.isStep() && last.from().is(from) && last.to().is(to));
     }
 
-    private static boolean worthKeeping(Session session) {
+    private static boolean worthKeeping(ExplorationSession session) {
         var all = session.visits().all();
         return all.size() > 1 || all.stream().anyMatch(node -> !node.notes().isEmpty());
     }

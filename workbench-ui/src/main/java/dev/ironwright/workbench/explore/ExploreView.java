@@ -7,9 +7,9 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.services.Choosers;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Palette;
-import dev.ironwright.workbench.trace.ChainsView;
-import dev.ironwright.workbench.trace.SequenceView;
-import dev.ironwright.workbench.trace.StateView;
+import dev.ironwright.workbench.trace.detail.ChainsView;
+import dev.ironwright.workbench.trace.detail.StateView;
+import dev.ironwright.workbench.trace.sequence.SequenceView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
@@ -48,13 +48,14 @@ public final class ExploreView extends StackPane {
                         left(),
                         middle(new SequenceView(model.path(), palette), context.diagrams()),
                         right());
-        var standing = new StandingView(model, context.old(), context.begin(), context.replay());
+        var standing =
+                new ExploreStatusView(model, context.old(), context.begin(), context.replay());
         var body = new VBox(standing, panes);
         VBox.setVgrow(panes, Priority.ALWAYS);
         var none = none();
         var stack = new StackPane(none, body);
         VBox.setVgrow(stack, Priority.ALWAYS);
-        getChildren().add(new VBox(new ExploreHead(model, choosers, library, context), stack));
+        getChildren().add(new VBox(new ExploreToolbar(model, choosers, library, context), stack));
         Runnable update =
                 () -> {
                     var shown =

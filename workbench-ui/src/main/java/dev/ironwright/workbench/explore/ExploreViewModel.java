@@ -10,9 +10,9 @@ import dev.ironwright.workbench.services.Exploration;
 import dev.ironwright.workbench.services.Exploration.Standing;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.ChainsViewModel;
 import dev.ironwright.workbench.trace.PathViewModel;
 import dev.ironwright.workbench.trace.PathViewModel.Drawn;
+import dev.ironwright.workbench.trace.detail.ChainsViewModel;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyLongProperty;
@@ -33,7 +33,7 @@ public final class ExploreViewModel {
 
     private final Services.Explore explore;
     private final Threads threads;
-    private final ReadOnlyObjectWrapper<Optional<Session>> session =
+    private final ReadOnlyObjectWrapper<Optional<ExplorationSession>> session =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<GlobalState>> initial =
             new ReadOnlyObjectWrapper<>(List.of());
@@ -44,7 +44,7 @@ public final class ExploreViewModel {
     private final PathViewModel path = new PathViewModel(this::goAlong);
     private final ChainsViewModel chains;
     private final ExecutionDiagrams diagrams;
-    private final WayViewModel way;
+    private final ShortestPathViewModel way;
     private final ScenarioViewModel scenario;
     private final Explorations explorations = new Explorations();
     private final BooleanProperty hunting = new SimpleBooleanProperty();
@@ -57,11 +57,11 @@ public final class ExploreViewModel {
         job = new BackgroundJob<>(threads);
         chains = new ChainsViewModel(threads);
         diagrams = new ExecutionDiagrams(threads);
-        way = new WayViewModel(this, threads);
+        way = new ShortestPathViewModel(this, threads);
         scenario = new ScenarioViewModel(this, services, threads, outputs);
     }
 
-    ReadOnlyObjectProperty<Optional<Session>> sessionProperty() {
+    ReadOnlyObjectProperty<Optional<ExplorationSession>> sessionProperty() {
         return session.getReadOnlyProperty();
     }
 
@@ -71,11 +71,11 @@ public final class ExploreViewModel {
     }
 
     public Optional<Subject> subject() {
-        return session.get().map(Session::subject);
+        return session.get().map(ExplorationSession::subject);
     }
 
     public Optional<ExplorationTree> visits() {
-        return session.get().map(Session::visits);
+        return session.get().map(ExplorationSession::visits);
     }
 
     /// A counter that changes whenever the tree or current state changes.
@@ -114,7 +114,7 @@ public final class ExploreViewModel {
         return diagrams;
     }
 
-    public WayViewModel way() {
+    public ShortestPathViewModel way() {
         return way;
     }
 
@@ -164,11 +164,11 @@ public final class ExploreViewModel {
 
     /// Switches to the given exploration, retaining the previous one.
     void open(Subject subject, Exploration model, List<GlobalState> states, ExplorationTree tree) {
-        show(new Session(subject, model, List.copyOf(states), tree));
+        show(new ExplorationSession(subject, model, List.copyOf(states), tree));
         moved();
     }
 
-    private void show(Session wanted) {
+    private void show(ExplorationSession wanted) {
         opening = false;
         problem.set("");
         if (session.get().filter(wanted::is).isEmpty()) {
@@ -339,7 +339,7 @@ public final class ExploreViewModel {
         judge(now, now.visits().path());
     }
 
-    private void draw(Session now) {
+    private void draw(ExplorationSession now) {
         var whole = now.visits().path();
         var trace = whole.getLast().trace();
         int at = now.visits().current().depth();
@@ -355,7 +355,7 @@ public final class ExploreViewModel {
     }
 
     /// Evaluates the claims on each node that has no result yet.
-    private void judge(Session now, List<ExplorationNode> visits) {
+    private void judge(ExplorationSession now, List<ExplorationNode> visits) {
         for (var node : visits) {
             if (node.standing().isEmpty()) {
                 threads.ask(

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.workbench.trace.Field;
+import dev.ironwright.workbench.trace.model.Field;
 
 import java.util.ArrayList;
 import java.util.Comparator;

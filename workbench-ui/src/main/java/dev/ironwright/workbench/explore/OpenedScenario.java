@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Exploration;
@@ -18,7 +18,7 @@ record OpenedScenario(
         Subject subject,
         Exploration exploration,
         List<GlobalState> initial,
-        Replayed replayed) {
+        ReplayResult replayed) {
 
     OpenedScenario {
         initial = List.copyOf(initial);

@@ -7,7 +7,7 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
-import dev.ironwright.workbench.trace.Field;
+import dev.ironwright.workbench.trace.model.Field;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;

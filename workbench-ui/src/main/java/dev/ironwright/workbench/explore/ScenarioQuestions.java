@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
 import dev.ironwright.workbench.services.Threads;
@@ -45,7 +45,7 @@ public final class ScenarioQuestions {
     }
 
     /// The question that is to be answered; empty when there is none.
-    public Optional<Replayed.Question> question() {
+    public Optional<ReplayResult.Question> question() {
         return opened.get().flatMap(it -> it.replayed().next());
     }
 

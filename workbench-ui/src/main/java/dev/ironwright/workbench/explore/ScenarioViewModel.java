@@ -92,7 +92,7 @@ public final class ScenarioViewModel {
     }
 
     /// Tells of an exploration what was told of it before.
-    void enter(Session session) {
+    void enter(ExplorationSession session) {
         forget();
         var tale = tales.getOrDefault(session.visits(), Tale.NONE);
         title.set(tale.title());
@@ -316,7 +316,7 @@ public final class ScenarioViewModel {
         told.set("The scenario cannot be saved: " + thrown.getMessage());
     }
 
-    private Threads.Task<String> task(Session now, Path file) {
+    private Threads.Task<String> task(ExplorationSession now, Path file) {
         var way = List.copyOf(now.visits().path());
         var remarks = way.stream().map(ExplorationNode::remarks).map(List::copyOf).toList();
         var unseen = questions.ahead(now.visits());

@@ -3,9 +3,9 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace.Transition;
-import dev.ironwright.invariants.report.Change;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.StateChange;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.model.Instance;
@@ -86,7 +86,7 @@ final class VisitReplay {
     }
 
     private int distance(GlobalState before, GlobalState now) {
-        return Change.between(
+        return StateChange.between(
                         Snapshot.of(before, old.setup().network()),
                         Snapshot.of(now, next.setup().network()))
                 .size();

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.run;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.invariants.report.document.Document;
 
@@ -13,11 +13,12 @@ import java.util.ArrayList;
 ///
 /// @param evidence values or a source location, shown in a monospaced font
 /// @param warnings the warnings of a check, one per line
-public record Banner(Mood mood, String headline, String detail, String evidence, String warnings) {
+public record Banner(
+        Severity mood, String headline, String detail, String evidence, String warnings) {
 
     private static final int LINE = 110;
 
-    public Banner(Mood mood, String headline, String detail, String evidence) {
+    public Banner(Severity mood, String headline, String detail, String evidence) {
         this(mood, headline, detail, evidence, "");
     }
 

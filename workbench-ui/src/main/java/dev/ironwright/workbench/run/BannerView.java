@@ -1,6 +1,6 @@
 package dev.ironwright.workbench.run;
 
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
@@ -33,7 +33,7 @@ public final class BannerView extends HBox {
     private final Label warnings = label("banner-detail");
     private final ScrollPane warningsPane = new ScrollPane(warnings);
     private final StackPane sign = new StackPane();
-    private Mood mood = Mood.NEUTRAL;
+    private Severity mood = Severity.NEUTRAL;
 
     /// Kept, because what it watches holds it only weakly.
     @SuppressWarnings({"unused", "FieldCanBeLocal"})
@@ -78,7 +78,7 @@ public final class BannerView extends HBox {
         put(evidence, summary.evidence());
         evidence.setTooltip(Buttons.tooltip(summary.evidence()));
         getStyleClass()
-                .removeAll(Arrays.stream(Mood.values()).map(BannerView::styleClass).toList());
+                .removeAll(Arrays.stream(Severity.values()).map(BannerView::styleClass).toList());
         getStyleClass().add(styleClass(summary.mood()));
         if (summary.mood() != mood) {
             mood = summary.mood();
@@ -91,11 +91,11 @@ public final class BannerView extends HBox {
         Panes.show(label, !text.isEmpty());
     }
 
-    private static String styleClass(Mood mood) {
+    private static String styleClass(Severity mood) {
         return "banner-" + mood.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Node icon(Mood mood) {
+    private static Node icon(Severity mood) {
         return switch (mood) {
             case NEUTRAL -> Icons.of(Feather.INFO);
             case WORKING -> {

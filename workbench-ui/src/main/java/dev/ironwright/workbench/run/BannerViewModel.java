@@ -2,7 +2,7 @@ package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
 
 import javafx.beans.binding.Bindings;
@@ -55,13 +55,13 @@ public final class BannerViewModel {
                             subject.document(run.foundProperty().get().orElseThrow()).summary());
             case RunState.Crashed(var subject, CheckpointException why) ->
                     new Banner(
-                            Mood.BAD,
+                            Severity.BAD,
                             subject.name() + ": cannot save or resume the checkpoint",
                             String.valueOf(why.getMessage()),
                             "");
             case RunState.Crashed(var subject, var thrown) ->
                     new Banner(
-                            Mood.BAD,
+                            Severity.BAD,
                             "The search of " + subject.name() + " crashed",
                             "This is a bug in Ironwright, not in your model. Please"
                                     + " report it.",
@@ -72,18 +72,18 @@ public final class BannerViewModel {
     private static Banner idle(String opened, String hindrance) {
         if (opened.isEmpty()) {
             return new Banner(
-                    Mood.NEUTRAL,
+                    Severity.NEUTRAL,
                     "Pick a protocol in the library to begin",
                     "Or open a .java file of your own with Ctrl+O.",
                     "");
         }
         return hindrance.isEmpty()
                 ? new Banner(
-                        Mood.NEUTRAL,
+                        Severity.NEUTRAL,
                         opened + " is ready",
                         "Press F5 to check every reachable state within the bounds.",
                         "")
-                : new Banner(Mood.NEUTRAL, opened + " cannot run yet", hindrance, "");
+                : new Banner(Severity.NEUTRAL, opened + " cannot run yet", hindrance, "");
     }
 
     private static Banner running(RunState.Running running) {
@@ -98,7 +98,7 @@ public final class BannerViewModel {
                 running.latest()
                         .map(snapshot -> SearchStatistics.line(snapshot.census()))
                         .orElse("Preparing the initial states.");
-        var mood = running.pace() == RunState.Pace.PAUSED ? Mood.WAITING : Mood.WORKING;
+        var mood = running.pace() == RunState.Pace.PAUSED ? Severity.WAITING : Severity.WORKING;
         return new Banner(mood, doing, detail, "");
     }
 
@@ -108,7 +108,7 @@ public final class BannerViewModel {
 
     private static Banner outdated(Banner summary) {
         return new Banner(
-                Mood.NEUTRAL,
+                Severity.NEUTRAL,
                 "Before your last changes: " + summary.headline(),
                 "Run again to update the result.",
                 summary.evidence());

@@ -57,8 +57,8 @@ final class SearchChart extends Region {
             return;
         }
         double time = Math.max(0.05, points.getLast().seconds());
-        double states = Scale.nice(most(Point::distinct, Point::queued));
-        double depth = Scale.nice(most(Point::depth, Point::depth));
+        double states = AxisScale.nice(most(Point::distinct, Point::queued));
+        double depth = AxisScale.nice(most(Point::depth, Point::depth));
         grid(g, colours, time, states, depth);
         area(g, colours.lane(0), Point::distinct, time, states);
         area(g, colours.lane(3), Point::queued, time, states);
@@ -100,10 +100,10 @@ final class SearchChart extends Region {
             g.strokeLine(LEFT, y, LEFT + plotWidth(), y);
             g.setTextAlign(TextAlignment.RIGHT);
             g.setFill(colours.muted());
-            g.fillText(Scale.label(states * i / 4), LEFT - 8, y);
+            g.fillText(AxisScale.label(states * i / 4), LEFT - 8, y);
             g.setTextAlign(TextAlignment.LEFT);
             g.setFill(colours.lane(2));
-            g.fillText(Scale.label(depth * i / 4), LEFT + plotWidth() + 8, y);
+            g.fillText(AxisScale.label(depth * i / 4), LEFT + plotWidth() + 8, y);
         }
         g.setFill(colours.muted());
         g.setTextAlign(TextAlignment.CENTER);

@@ -4,7 +4,7 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyField;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.run.Figures.Figure;
+import dev.ironwright.workbench.run.StatisticTiles.Figure;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -48,7 +48,7 @@ public final class SearchView extends VBox {
         getChildren().addAll(tiles(), commandLine(command), body);
         model.stateProperty()
                 .subscribe(state -> {
-                    show(Figures.of(state));
+                    show(StatisticTiles.of(state));
                     chart.show(model.history().points());
                     Panes.show(none, state instanceof RunState.Idle);
                     command.set(state.subjectOfRun().map(Subject::command).orElse(""));
@@ -83,7 +83,7 @@ public final class SearchView extends VBox {
     private HBox tiles() {
         var tiles = new HBox();
         tiles.getStyleClass().add("tiles");
-        for (var figure : Figures.of(new RunState.Idle())) {
+        for (var figure : StatisticTiles.of(new RunState.Idle())) {
             var name = new Label(figure.name());
             name.getStyleClass().add("tile-name");
             var value = new Label(figure.value());

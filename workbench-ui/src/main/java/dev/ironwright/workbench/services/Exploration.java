@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.PathFinder;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 
 import java.util.List;
@@ -29,7 +29,7 @@ public interface Exploration {
     Standing standing(Trace trace);
 
     /// Follows a scenario.
-    Replayed replay(Scenario scenario);
+    ReplayResult replay(Scenario scenario);
 
     /// The shortest way on from a state.
     PathFinder.Way way(GlobalState from, Aim aim, Control control, Progress.Listener listener);

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// Runs a model's generated servers in a temporary folder, reusing cached builds.
-final class LiveCluster implements Cluster {
+final class LiveCluster implements ServerCluster {
 
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long PAUSE_MILLIS = 50;
@@ -59,7 +59,7 @@ final class LiveCluster implements Cluster {
         Runtime.getRuntime().addShutdownHook(orphans);
     }
 
-    static Cluster start(Loaded model, Instance instance) throws Exception {
+    static ServerCluster start(Loaded model, Instance instance) throws Exception {
         var folder = Files.createTempDirectory("ironwright-cluster");
         try {
             var generated = GeneratedServers.cached(model, GeneratedServers.cache(System.getenv()));

@@ -10,7 +10,7 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.PathFinder;
 import dev.ironwright.invariants.scenario.Replay;
-import dev.ironwright.invariants.scenario.Replayed;
+import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.model.Instance;
 
@@ -67,7 +67,7 @@ final class LiveExploration implements Exploration {
     }
 
     @Override
-    public Replayed replay(Scenario scenario) {
+    public ReplayResult replay(Scenario scenario) {
         return new Replay(instance).follow(scenario);
     }
 

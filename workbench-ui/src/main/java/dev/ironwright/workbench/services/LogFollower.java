@@ -3,7 +3,7 @@ package dev.ironwright.workbench.services;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.invariants.conform.ConformanceResult;
-import dev.ironwright.invariants.conform.Follower;
+import dev.ironwright.invariants.conform.LogReplayer;
 import dev.ironwright.invariants.conform.Logs;
 import dev.ironwright.invariants.conform.UnreadableLogException;
 import dev.ironwright.protocols.loader.Loaded;
@@ -21,7 +21,7 @@ import java.util.Optional;
 final class LogFollower implements AutoCloseable {
 
     /// Limits on the retained steps and packets.
-    private static final Follower.Memory MEMORY = new Follower.Memory(2000, 20_000);
+    private static final LogReplayer.Memory MEMORY = new LogReplayer.Memory(2000, 20_000);
 
     /// The number of log lines checked before the lock is released.
     private static final int AT_ONCE = 500;
@@ -40,7 +40,7 @@ final class LogFollower implements AutoCloseable {
     private Optional<ConformanceResult> wrong = Optional.empty();
     private Optional<Exception> failure = Optional.empty();
 
-    private record Course(Logs logs, Instance instance, Follower follower) {}
+    private record Course(Logs logs, Instance instance, LogReplayer follower) {}
 
     /// @param chosen the model within the bounds that say how many hosts there are
     /// @param folder where the servers write their logs
@@ -103,7 +103,7 @@ final class LogFollower implements AutoCloseable {
         return wrong.isEmpty();
     }
 
-    private static Duration behind(Follower follower) {
+    private static Duration behind(LogReplayer follower) {
         return follower.isLevel() || follower.time() == 0
                 ? Duration.ZERO
                 : Duration.ofMillis(System.currentTimeMillis() - follower.time());

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A read-only cluster that was started externally and is observed through its step logs.
-final class LoggedCluster implements Cluster {
+final class LoggedCluster implements ServerCluster {
 
     private final LogFollower follower;
 
@@ -21,7 +21,7 @@ final class LoggedCluster implements Cluster {
     }
 
     /// @throws dev.ironwright.invariants.conform.UnreadableLogException when there are no logs
-    static Cluster open(Loaded model, Instance instance, Path folder) throws IOException {
+    static ServerCluster open(Loaded model, Instance instance, Path folder) throws IOException {
         int hosts;
         try (var logs = new Logs(folder, StepLog.ENDING)) {
             hosts = logs.hosts();

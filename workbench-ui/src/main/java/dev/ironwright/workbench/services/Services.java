@@ -24,7 +24,7 @@ public record Services(
         WhyNot whyNot,
         Coder coder,
         Explore explore,
-        Cluster.Starter cluster) {
+        ServerCluster.Starter cluster) {
 
     /// Lists the built-in protocols.
     @FunctionalInterface

@@ -27,7 +27,7 @@ record DependencyFiles(Map<Path, Integer> contents) {
 
     /// @param edited what the editor has, which is not looked at here
     /// @param sources what the model was compiled from
-    static DependencyFiles of(String spec, List<OnDisk> edited, List<SourceFile> sources) {
+    static DependencyFiles of(String spec, List<FileSnapshot> edited, List<SourceFile> sources) {
         int colon = spec.lastIndexOf(':');
         var named = path(spec).or(() -> path(spec.substring(0, Math.max(colon, 0))));
         if (named.isEmpty()) {
@@ -41,7 +41,7 @@ record DependencyFiles(Map<Path, Integer> contents) {
                                         + "."
                                         + spec.substring(colon + 1)
                                         + ".variant");
-        var known = edited.stream().map(OnDisk::name).toList();
+        var known = edited.stream().map(FileSnapshot::name).toList();
         var files =
                 Stream.of(
                                 named.stream(),

@@ -18,12 +18,12 @@ record Edit(OpenFile file, Optional<FileText> before, FileText now) {
     /// Writes all of them, or none when another program has changed a file since.
     ///
     /// @return what is there instead of what may be replaced; empty when everything was written
-    static Map<OpenFile, OnDisk> write(List<Edit> edits) throws IOException {
-        var foreign = new LinkedHashMap<OpenFile, OnDisk>();
+    static Map<OpenFile, FileSnapshot> write(List<Edit> edits) throws IOException {
+        var foreign = new LinkedHashMap<OpenFile, FileSnapshot>();
         var contents = new LinkedHashMap<Path, byte[]>();
         for (var edit : edits) {
             var path = Path.of(edit.file().name());
-            var there = OnDisk.read(path);
+            var there = FileSnapshot.read(path);
             if (!there.text().equals(edit.before()) || !there.problem().isEmpty()) {
                 foreign.put(edit.file(), there);
             }

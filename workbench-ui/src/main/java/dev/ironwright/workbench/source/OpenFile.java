@@ -18,7 +18,7 @@ public final class OpenFile {
     private final String name;
     private final StringProperty text;
     private final ReadOnlyStringWrapper saved;
-    private final ReadOnlyObjectWrapper<Optional<Clash>> clash =
+    private final ReadOnlyObjectWrapper<Optional<EditConflict>> clash =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private FileText disk;
 
@@ -52,7 +52,7 @@ public final class OpenFile {
     }
 
     /// What the user has to decide before this file can be saved; empty when that is nothing.
-    public ReadOnlyObjectProperty<Optional<Clash>> clashProperty() {
+    public ReadOnlyObjectProperty<Optional<EditConflict>> clashProperty() {
         return clash.getReadOnlyProperty();
     }
 
@@ -95,14 +95,17 @@ public final class OpenFile {
     /// what is to become of it is a question.
     ///
     /// @return true when what is on disk is another text than before
-    boolean meet(OnDisk now) {
+    boolean meet(FileSnapshot now) {
         if (absent && now.gone()) {
             return false;
         }
         absent = false;
         if (now.text().isEmpty()) {
             var before = clash.get();
-            var found = now.gone() ? new Clash.Gone() : new Clash.Unreadable(now.problem());
+            var found =
+                    now.gone()
+                            ? new EditConflict.Gone()
+                            : new EditConflict.Unreadable(now.problem());
             clash.set(Optional.of(found));
             return before.filter(found::equals).isEmpty();
         }
@@ -113,7 +116,7 @@ public final class OpenFile {
         }
         var edited = !text.get().equals(saved.get()) && !text.get().equals(theirs.text());
         if (edited) {
-            var found = Optional.<Clash>of(new Clash.Changed(theirs));
+            var found = Optional.<EditConflict>of(new EditConflict.Changed(theirs));
             var news = !clash.get().equals(found);
             clash.set(found);
             return news;
@@ -135,18 +138,18 @@ public final class OpenFile {
         clash.get()
                 .ifPresent(now -> {
                     switch (now) {
-                        case Clash.Changed(var theirs) -> saved(theirs);
-                        case Clash.Gone _ -> {
+                        case EditConflict.Changed(var theirs) -> saved(theirs);
+                        case EditConflict.Gone _ -> {
                             absent = true;
                             clash.set(Optional.empty());
                         }
-                        case Clash.Unreadable _ -> {}
+                        case EditConflict.Unreadable _ -> {}
                     }
                 });
     }
 
     void takeTheirs() {
-        if (clash.get().orElse(null) instanceof Clash.Changed(var theirs)) {
+        if (clash.get().orElse(null) instanceof EditConflict.Changed(var theirs)) {
             take(theirs);
         }
     }

@@ -46,7 +46,7 @@ final class OpenFiles {
     }
 
     /// Opens these in place of what was open.
-    void open(List<OnDisk> found) {
+    void open(List<FileSnapshot> found) {
         hold(found.stream().flatMap(each -> opened(each).stream()).toList());
         shown.set(all.get().stream().findFirst());
     }
@@ -69,7 +69,7 @@ final class OpenFiles {
         shown.set(all.get().stream().findFirst());
     }
 
-    private static Optional<OpenFile> opened(OnDisk found) {
+    private static Optional<OpenFile> opened(FileSnapshot found) {
         return found.text().map(text -> new OpenFile(found.name(), text));
     }
 
@@ -87,8 +87,8 @@ final class OpenFiles {
     }
 
     /// Compares what is open with what is on disk; true when a text on disk is another one.
-    boolean meet(List<OnDisk> now) {
-        var there = new LinkedHashMap<String, OnDisk>();
+    boolean meet(List<FileSnapshot> now) {
+        var there = new LinkedHashMap<String, FileSnapshot>();
         now.forEach(each -> there.put(each.name(), each));
         var trouble = now.size() == 1 ? now.getFirst().problem() : "";
         boolean some = now.stream().anyMatch(each -> each.text().isPresent());
@@ -97,7 +97,7 @@ final class OpenFiles {
         for (var each : all.get()) {
             var found =
                     Optional.ofNullable(there.remove(each.name()))
-                            .orElse(new OnDisk(each.name(), Optional.empty(), trouble));
+                            .orElse(new FileSnapshot(each.name(), Optional.empty(), trouble));
             // Of several files, one that was deleted and not edited goes from the editor as well.
             boolean left = found.gone() && some && !each.dirty();
             changed |= left || each.meet(found);

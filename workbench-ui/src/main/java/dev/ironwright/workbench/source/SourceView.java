@@ -59,7 +59,7 @@ public final class SourceView extends VBox {
         Panes.addWhenShown(
                 this,
                 new SourceHead(model, saveCopy),
-                new ClashView(model, saveMine),
+                new EditConflictView(model, saveMine),
                 story,
                 body,
                 problems);

@@ -126,11 +126,11 @@ public final class SourceViewModel {
     }
 
     /// Compiles the files on disk and delivers the result unless it has been superseded.
-    private void compile(Consumer<Opening> then) {
+    private void compile(Consumer<ModelLoadResult> then) {
         var wanted = spec.get();
         state.set(new ModelState.Compiling());
         job.start(
-                () -> Opening.of(wanted, () -> opener.open(wanted)),
+                () -> ModelLoadResult.of(wanted, () -> opener.open(wanted)),
                 opening -> {
                     dependencies = opening.dependencies();
                     then.accept(opening);
@@ -172,7 +172,7 @@ public final class SourceViewModel {
         threads.ask(
                 () ->
                         new Seen(
-                                place.isPresent() ? OnDisk.in(place.get()) : List.of(),
+                                place.isPresent() ? FileSnapshot.in(place.get()) : List.of(),
                                 before.now()),
                 seen -> {
                     looking = false;
@@ -187,7 +187,7 @@ public final class SourceViewModel {
                 });
     }
 
-    private record Seen(List<OnDisk> files, DependencyFiles dependencies) {}
+    private record Seen(List<FileSnapshot> files, DependencyFiles dependencies) {}
 
     /// Reads and compiles again; what the editor shows stays in sight.
     private void reload(Consumer<Loaded> then) {
@@ -333,7 +333,7 @@ public final class SourceViewModel {
         return files.allProperty().get().stream().filter(OpenFile::dirty).toList();
     }
 
-    private void settle(Opening opening) {
+    private void settle(ModelLoadResult opening) {
         problems.set(opening.problems());
         state.set(opening.state());
         opening.problems().stream()

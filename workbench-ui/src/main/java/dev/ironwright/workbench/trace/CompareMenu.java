@@ -5,6 +5,7 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.theme.Icons;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
+import dev.ironwright.workbench.trace.sequence.SequenceView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;

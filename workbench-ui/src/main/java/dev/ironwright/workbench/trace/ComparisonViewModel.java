@@ -4,6 +4,13 @@ import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.Divergence;
+import dev.ironwright.workbench.trace.model.PacketLine;
+import dev.ironwright.workbench.trace.model.RepeatedSteps;
+import dev.ironwright.workbench.trace.model.StateCard;
+import dev.ironwright.workbench.trace.model.StepRow;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -13,7 +20,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// Holds the second trace of a comparison. Its selected step follows that of the first trace.
-final class ComparisonViewModel extends WalkProperties {
+final class ComparisonViewModel extends AbstractTraceSelection {
 
     private final BackgroundJob<Void> job;
     private final IntConsumer select;

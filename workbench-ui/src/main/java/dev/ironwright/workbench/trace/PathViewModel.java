@@ -5,6 +5,10 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
+import dev.ironwright.workbench.trace.model.PacketLine;
+import dev.ironwright.workbench.trace.model.StateCard;
+import dev.ironwright.workbench.trace.model.StepRow;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +16,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// A trace display whose contents and selection are controlled by the Explore or Cluster page.
-public final class PathViewModel extends WalkProperties {
+public final class PathViewModel extends AbstractTraceSelection {
 
     private final IntConsumer select;
 

@@ -6,7 +6,9 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
-import dev.ironwright.workbench.trace.DisplayedTrace.Ending;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.Ending;
+import dev.ironwright.workbench.trace.model.RepeatedSteps;
+import dev.ironwright.workbench.trace.model.StepRow;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;

@@ -8,6 +8,12 @@ import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Palette;
+import dev.ironwright.workbench.trace.detail.ChainsView;
+import dev.ironwright.workbench.trace.detail.CodeSpotView;
+import dev.ironwright.workbench.trace.detail.NetworkView;
+import dev.ironwright.workbench.trace.detail.StateView;
+import dev.ironwright.workbench.trace.detail.WhyNotView;
+import dev.ironwright.workbench.trace.sequence.SequenceView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
@@ -36,7 +42,7 @@ public final class TraceView extends StackPane {
     private final TraceViewModel model;
     private final Tab atomic;
     private final StepsView steps;
-    private final TraceHead head;
+    private final TraceToolbar head;
     private final VBox left = new VBox();
     private final SplitPane all;
     private final SplitPane columns;
@@ -61,7 +67,7 @@ public final class TraceView extends StackPane {
         this.atomic = atomic;
         tabs = tabs();
         steps = new StepsView(model);
-        head = new TraceHead(model);
+        head = new TraceToolbar(model);
         getStyleClass().add("trace");
         var none =
                 new EmptyPane(

@@ -10,6 +10,19 @@ import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.detail.ChainsViewModel;
+import dev.ironwright.workbench.trace.detail.CodeViewModel;
+import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
+import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.PacketLine;
+import dev.ironwright.workbench.trace.model.RepeatedSteps;
+import dev.ironwright.workbench.trace.model.SpecificationLane;
+import dev.ironwright.workbench.trace.model.StateCard;
+import dev.ironwright.workbench.trace.model.StepFolding;
+import dev.ironwright.workbench.trace.model.StepRow;
+import dev.ironwright.workbench.trace.model.StepSearch;
+import dev.ironwright.workbench.trace.model.WatchList;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -26,7 +39,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Holds the displayed trace and its selected step, and updates the Trace page's panes.
-public final class TraceViewModel extends WalkProperties {
+public final class TraceViewModel extends AbstractTraceSelection {
 
     private static final int MOST_EARLIER = 5;
 

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.trace.model.WatchedExpression;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
 import dev.ironwright.workbench.files.Outputs;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.questions.QuestionsViewModel;
 import dev.ironwright.workbench.services.Exploration.Aim;
@@ -25,7 +25,7 @@ import java.util.List;
 
 class ExploreViewModelTest {
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private final ExploreViewModel explore =
             new ExploreViewModel(
                     services(),
@@ -134,7 +134,8 @@ class ExploreViewModelTest {
         settle();
         var told =
                 assertInstanceOf(
-                        WayViewModel.State.Told.class, explore.way().stateProperty().get());
+                        ShortestPathViewModel.State.Told.class,
+                        explore.way().stateProperty().get());
         assertEquals("After 4 steps, NeverTwice is violated.", told.text());
         assertEquals(4, current().depth());
         assertEquals(
@@ -148,7 +149,8 @@ class ExploreViewModelTest {
         explore.way().seek(new Aim.Goal("Started"));
         explore.way().cancel();
         settle();
-        assertInstanceOf(WayViewModel.State.Idle.class, explore.way().stateProperty().get());
+        assertInstanceOf(
+                ShortestPathViewModel.State.Idle.class, explore.way().stateProperty().get());
         assertEquals(0, current().depth());
     }
 

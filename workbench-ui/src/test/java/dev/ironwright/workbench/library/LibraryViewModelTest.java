@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.services.Settings;
 
@@ -79,7 +79,7 @@ class LibraryViewModelTest {
                                                         new LibraryEntry.Edition(
                                                                 "own-value", "Story.", false)))),
                         settings,
-                        Hands.atOnce());
+                        ManualExecutors.atOnce());
         made.load();
         return made;
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.workbench.fixtures.Relays;
 
@@ -19,7 +19,7 @@ class BannerTest {
     @Test
     void holdingSaysWhatItRestsOn() {
         var summary = words(new Verdict.Holds());
-        assertEquals(Mood.GOOD, summary.mood());
+        assertEquals(Severity.GOOD, summary.mood());
         assertEquals(
                 "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is"
                         + " met.",
@@ -37,7 +37,7 @@ class BannerTest {
     @Test
     void stoppingEarlyIsNotHolding() {
         var summary = words(new Verdict.HoldsWithin(Limit.CANCELLED, 14, List.of("Done")));
-        assertEquals(Mood.CAUTION, summary.mood());
+        assertEquals(Severity.CAUTION, summary.mood());
         assertEquals(
                 "relay · No violation in all behaviours of up to 14 states; stopped on request.",
                 summary.headline());
@@ -48,7 +48,7 @@ class BannerTest {
     @Test
     void aViolationNamesTheTuple() {
         var summary = words(Relays.violated());
-        assertEquals(Mood.BAD, summary.mood());
+        assertEquals(Severity.BAD, summary.mood());
         assertEquals(
                 "relay · Violated: NeverTwice[runner=runner1] is false after 4 steps.",
                 summary.headline());
@@ -66,7 +66,7 @@ class BannerTest {
     @Test
     void aGoalThatIsNeverReachedIsBad() {
         var summary = words(new Verdict.Unreached(List.of("Won", "Lost")));
-        assertEquals(Mood.BAD, summary.mood());
+        assertEquals(Severity.BAD, summary.mood());
         assertEquals(
                 "relay · Not reached: Won and Lost are true"
                         + " in none of the 288 states within the bounds.",

@@ -3,8 +3,8 @@ package dev.ironwright.workbench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Mood;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import javafx.beans.property.ObjectProperty;
@@ -20,7 +20,7 @@ class BannerViewModelTest {
     private static final String HOLDS =
             "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is met.";
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private final RunViewModel run =
             new RunViewModel(
                     (_, _, _) -> Relays.decided(Relays.report(new Verdict.Holds())),
@@ -44,7 +44,7 @@ class BannerViewModelTest {
     @Test
     void whatThePageShowsComesFirst() {
         opened.set("relay");
-        instead.set(Optional.of(new Banner(Mood.BAD, "relay evades EverybodyRuns", "", "")));
+        instead.set(Optional.of(new Banner(Severity.BAD, "relay evades EverybodyRuns", "", "")));
         assertEquals("relay evades EverybodyRuns", headline());
         instead.set(Optional.empty());
         assertEquals("relay is ready", headline());
@@ -56,13 +56,13 @@ class BannerViewModelTest {
         assertEquals("Exploring relay", headline());
         run.togglePause();
         assertEquals("relay is paused", headline());
-        assertEquals(Mood.WAITING, banner.words().get().mood());
+        assertEquals(Severity.WAITING, banner.words().get().mood());
         run.stop();
         assertEquals("Stopping relay", headline());
         hands.work();
         hands.show();
         assertEquals(HOLDS, headline());
-        assertEquals(Mood.GOOD, banner.words().get().mood());
+        assertEquals(Severity.GOOD, banner.words().get().mood());
     }
 
     @Test
@@ -72,7 +72,7 @@ class BannerViewModelTest {
         hands.show();
         run.outdate();
         assertEquals("Before your last changes: " + HOLDS, headline());
-        assertEquals(Mood.NEUTRAL, banner.words().get().mood());
+        assertEquals(Severity.NEUTRAL, banner.words().get().mood());
     }
 
     private String headline() {

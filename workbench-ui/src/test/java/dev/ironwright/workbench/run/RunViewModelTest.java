@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class RunViewModelTest {
     private static final Subject SUBJECT = Relays.subject();
     private static final Report HOLDS = Relays.report(new Verdict.Holds());
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private Optional<Control> control = Optional.empty();
 
     @Test

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ import java.util.List;
 
 class BackgroundJobTest {
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private final BackgroundJob<Integer> job = new BackgroundJob<>(hands.threads());
     private final List<String> heard = new ArrayList<>();
 

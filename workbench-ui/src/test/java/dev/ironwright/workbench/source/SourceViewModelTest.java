@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +25,7 @@ class SourceViewModelTest {
 
     @TempDir private Path folder;
     private Path file = Path.of("");
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private final SourceViewModel source = new SourceViewModel(Loader::load, hands.threads());
 
     @BeforeEach
@@ -145,7 +145,7 @@ class SourceViewModelTest {
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"));
         var clash = source.clashingProperty().get().orElseThrow();
-        assertInstanceOf(Clash.Changed.class, clash.clashProperty().get().orElseThrow());
+        assertInstanceOf(EditConflict.Changed.class, clash.clashProperty().get().orElseThrow());
         source.save();
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"), "not the second time either");
@@ -212,7 +212,7 @@ class SourceViewModelTest {
         source.save();
         settle();
         var clash = source.clashingProperty().get().orElseThrow().clashProperty().get();
-        assertInstanceOf(Clash.Unreadable.class, clash.orElseThrow());
+        assertInstanceOf(EditConflict.Unreadable.class, clash.orElseThrow());
         assertEquals("changed", text());
         assertTrue(Files.isDirectory(file));
     }

@@ -7,12 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
-import dev.ironwright.workbench.fixtures.Hands;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Implementation;
 import dev.ironwright.workbench.services.Services;
+import dev.ironwright.workbench.trace.detail.CodeSpot;
+import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.PacketLine;
+import dev.ironwright.workbench.trace.model.StateCard;
 
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +31,7 @@ class TraceViewModelTest {
     private static final Subject SUBJECT = Relays.subject();
     private static final SourceFile GENERATED = new SourceFile("Runner.java", "void hand() {}\n");
 
-    private final Hands hands = new Hands();
+    private final ManualExecutors hands = new ManualExecutors();
     private int asked;
     private final Services.WhyNot whyNot =
             (_, _) -> {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
+import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.InductionViewModel;
-import dev.ironwright.workbench.claims.Outcome;
-import dev.ironwright.workbench.claims.Reason;
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.theme.Theme;
@@ -79,7 +79,7 @@ class ClaimsWindowTest {
             checked(window);
             window.until("the reason", () -> said(window).contains("witness"));
             window.picture("32-claims-broken");
-            assertEquals(Outcome.VIOLATED, outcome(window, "LockedWasTransferred"));
+            assertEquals(ClaimVerdict.VIOLATED, outcome(window, "LockedWasTransferred"));
             assertTrue(said(window).contains("Wrong witness"), () -> said(window));
             Fx.run(() -> window.appearance().toggle());
             window.picture("33-claims-broken-dark", 2560, 1440);
@@ -96,8 +96,8 @@ class ClaimsWindowTest {
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            assertEquals(Outcome.VIOLATED, outcome(window, "Consistent"));
-            assertEquals(Outcome.VIOLATED, outcome(window, "RefinesTransactionCommit"));
+            assertEquals(ClaimVerdict.VIOLATED, outcome(window, "Consistent"));
+            assertEquals(ClaimVerdict.VIOLATED, outcome(window, "RefinesTransactionCommit"));
         }
     }
 
@@ -113,7 +113,7 @@ class ClaimsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             pick(window, "Overflows");
             window.until("the reason", () -> said(window).contains("Fill: is full"));
-            assertEquals(Outcome.NOT_REACHED, outcome(window, "Overflows"));
+            assertEquals(ClaimVerdict.NOT_REACHED, outcome(window, "Overflows"));
             Fx.run(() -> window.appearance().toggle());
             window.picture("41-claims-goal-missed-dark");
             window.click(".open-trace");
@@ -133,7 +133,7 @@ class ClaimsWindowTest {
             checked(window);
             window.until("the lasso", () -> said(window).contains("counterexample is fair"));
             window.picture("34-claims-lasso");
-            assertEquals(Outcome.VIOLATED, outcome(window, "EverybodyEats"));
+            assertEquals(ClaimVerdict.VIOLATED, outcome(window, "EverybodyEats"));
             window.click(".open-trace");
             window.picture("35-lasso-trace");
             var rows = window.model().trace().stepsProperty().get();
@@ -153,7 +153,7 @@ class ClaimsWindowTest {
             explained(window);
             window.until("the links", () -> said(window).contains("by weak fairness of Grant"));
             window.picture("36-claims-chain-dark");
-            assertEquals(Outcome.BROKEN_CHAIN, outcome(window, "EveryHostGetsTheLock"));
+            assertEquals(ClaimVerdict.BROKEN_CHAIN, outcome(window, "EveryHostGetsTheLock"));
         }
     }
 
@@ -222,7 +222,7 @@ class ClaimsWindowTest {
         window.await(window.model().claims().whyProperty(), lines -> !lines.isEmpty());
     }
 
-    private static Outcome outcome(OpenWindow window, String claim) {
+    private static ClaimVerdict outcome(OpenWindow window, String claim) {
         return rows(window).stream()
                 .filter(row -> row.name().equals(claim))
                 .findFirst()
@@ -238,6 +238,6 @@ class ClaimsWindowTest {
     /// What stands in the pane; asked on whichever thread.
     private static String said(OpenWindow window) {
         var lines = window.model().claims().whyProperty().get();
-        return lines.stream().map(Reason::text).toList().toString();
+        return lines.stream().map(ReportLine::text).toList().toString();
     }
 }

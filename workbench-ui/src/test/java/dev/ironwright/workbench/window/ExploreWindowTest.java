@@ -10,7 +10,7 @@ import dev.ironwright.workbench.explore.Choice;
 import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
 import dev.ironwright.workbench.explore.ExplorationNode;
 import dev.ironwright.workbench.explore.ExplorationTree;
-import dev.ironwright.workbench.explore.WayViewModel;
+import dev.ironwright.workbench.explore.ShortestPathViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.Exploration.Aim;
 import dev.ironwright.workbench.source.ModelState;
@@ -131,7 +131,7 @@ class ExploreWindowTest {
             window.press(KeyCode.ENTER);
             window.await(
                     window.model().explore().way().stateProperty(),
-                    WayViewModel.State.Told.class::isInstance);
+                    ShortestPathViewModel.State.Told.class::isInstance);
         }
     }
 
@@ -279,7 +279,7 @@ class ExploreWindowTest {
     private static void seek(OpenWindow window, Aim aim) {
         var way = window.model().explore().way();
         Fx.run(() -> way.seek(aim));
-        window.await(way.stateProperty(), WayViewModel.State.Told.class::isInstance);
+        window.await(way.stateProperty(), ShortestPathViewModel.State.Told.class::isInstance);
         settle(window);
     }
 

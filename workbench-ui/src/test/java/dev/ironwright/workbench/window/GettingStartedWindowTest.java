@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.CodeSpot;
+import dev.ironwright.workbench.trace.detail.CodeSpot;
 
 import javafx.scene.input.KeyCode;
 

@@ -3,11 +3,11 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.workbench.trace.Field;
 import dev.ironwright.workbench.trace.PathViewModel;
 import dev.ironwright.workbench.trace.PathViewModel.Drawn;
-import dev.ironwright.workbench.trace.StateCard;
-import dev.ironwright.workbench.trace.StateView;
+import dev.ironwright.workbench.trace.detail.StateView;
+import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.StateCard;
 
 import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;

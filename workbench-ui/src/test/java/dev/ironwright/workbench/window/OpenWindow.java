@@ -51,7 +51,7 @@ final class OpenWindow implements AutoCloseable {
     private final Appearance appearance;
     private final WorkbenchViewModel model;
     private final Stage stage;
-    private final Chosen choosers = new Chosen();
+    private final FakeChoosers choosers = new FakeChoosers();
     private final StyleWarnings styleWarnings = new StyleWarnings();
 
     OpenWindow(Theme theme, double width, double height) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.claims.Reason;
-import dev.ironwright.workbench.sampling.SamplingViewModel;
+import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.sampling.AnalysisViewModel;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -78,7 +78,7 @@ class SamplingWindowTest {
         }
     }
 
-    private static String said(SamplingViewModel model) {
-        return model.toldProperty().get().stream().map(Reason::text).toList().toString();
+    private static String said(AnalysisViewModel model) {
+        return model.toldProperty().get().stream().map(ReportLine::text).toList().toString();
     }
 }

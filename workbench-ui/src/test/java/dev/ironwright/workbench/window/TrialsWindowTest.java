@@ -3,9 +3,9 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.claims.Reason;
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.sampling.SamplingViewModel;
+import dev.ironwright.workbench.sampling.AnalysisViewModel;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
@@ -70,8 +70,8 @@ class TrialsWindowTest {
         }
     }
 
-    private static String told(OpenWindow window, SamplingViewModel model) {
-        List<Reason> lines = window.await(model.toldProperty(), told -> !told.isEmpty());
-        return lines.stream().map(Reason::text).collect(Collectors.joining("\n"));
+    private static String told(OpenWindow window, AnalysisViewModel model) {
+        List<ReportLine> lines = window.await(model.toldProperty(), told -> !told.isEmpty());
+        return lines.stream().map(ReportLine::text).collect(Collectors.joining("\n"));
     }
 }

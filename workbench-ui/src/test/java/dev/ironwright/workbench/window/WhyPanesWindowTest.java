@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.Outcome;
-import dev.ironwright.workbench.claims.Reason;
+import dev.ironwright.workbench.claims.ClaimVerdict;
+import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
 
@@ -49,7 +49,7 @@ class WhyPanesWindowTest {
             window.await(window.model().claims().working(), working -> !working);
             var words = expected == null ? wanted + " is false for" : expected;
             window.until("the reason, " + words, () -> said(window).contains(words));
-            assertTrue(outcome(window, wanted) != Outcome.HOLDS);
+            assertTrue(outcome(window, wanted) != ClaimVerdict.HOLDS);
             window.picture("60-" + kind);
             Fx.run(() -> window.appearance().toggle());
             window.picture("60-" + kind + "-dark");
@@ -105,13 +105,13 @@ class WhyPanesWindowTest {
         window.await(window.model().claims().working(), working -> !working);
         return Fx.call(() ->
                 window.model().claims().rowsProperty().get().stream()
-                        .filter(row -> row.finding().outcome() == Outcome.VIOLATED)
+                        .filter(row -> row.finding().outcome() == ClaimVerdict.VIOLATED)
                         .map(ClaimRow::name)
                         .findFirst()
                         .orElseThrow());
     }
 
-    private static Outcome outcome(OpenWindow window, String claim) {
+    private static ClaimVerdict outcome(OpenWindow window, String claim) {
         return Fx.call(() ->
                 window.model().claims().rowsProperty().get().stream()
                         .filter(row -> row.name().equals(claim))
@@ -123,6 +123,6 @@ class WhyPanesWindowTest {
 
     private static String said(OpenWindow window) {
         var lines = window.model().claims().whyProperty().get();
-        return lines.stream().map(Reason::text).toList().toString();
+        return lines.stream().map(ReportLine::text).toList().toString();
     }
 }

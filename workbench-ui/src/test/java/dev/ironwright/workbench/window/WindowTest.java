@@ -11,8 +11,8 @@ import dev.ironwright.workbench.library.Item;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.theme.Theme;
-import dev.ironwright.workbench.trace.CodeSpot;
-import dev.ironwright.workbench.trace.WhyNotViewModel;
+import dev.ironwright.workbench.trace.detail.CodeSpot;
+import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
 
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;

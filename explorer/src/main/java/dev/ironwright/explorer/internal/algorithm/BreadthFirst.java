@@ -23,7 +23,7 @@ import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.DiskException;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.store.PackedLayout;
-import dev.ironwright.explorer.tables.CutException;
+import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -46,7 +46,7 @@ final class BreadthFirst implements SearchAlgorithm {
     private final FingerprintSet visited;
     private final Optional<CheckpointSaver> saver;
     private final ChunkLog log;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final StateReduction reduction;
     private final Findings findings;
     private final List<Worker> workers;
@@ -83,7 +83,7 @@ final class BreadthFirst implements SearchAlgorithm {
                         .orElseGet(() -> ChunkLog.temporary(context.plan().storage().room()));
         level = new Frontier(log, 0, 0);
         limits =
-                new Limits(
+                new SearchLimits(
                         context, this::distinct, () -> visited.bytes() + log.fileInMemoryBytes());
         this.reduction = reduction;
         findings = context.newFindings();
@@ -107,7 +107,7 @@ final class BreadthFirst implements SearchAlgorithm {
             save();
             levels(pool);
             save();
-        } catch (CutException _) {
+        } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
@@ -293,7 +293,7 @@ final class BreadthFirst implements SearchAlgorithm {
         var writer = new Frontier.Writer(log, layout);
         for (int i = 0; i < initial.size(); i++) {
             if (!mayAddInitialStates()) {
-                throw new CutException();
+                throw new LimitReachedException();
             }
             var state = reduction.representative(initial.get(i));
             long fingerprint = reduction.key(state, tables);

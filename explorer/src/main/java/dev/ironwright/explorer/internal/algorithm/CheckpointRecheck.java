@@ -15,7 +15,7 @@ import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.tables.Arrival;
-import dev.ironwright.explorer.tables.CutException;
+import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.List;
@@ -71,7 +71,7 @@ final class CheckpointRecheck implements StateSink {
                     throw CheckpointException.modelChanged(failure.mistake().what());
                 });
         if (!chunks.exhausted()) {
-            throw new CutException();
+            throw new LimitReachedException();
         }
         pool.run(() -> compare(saved.counts(), workers), tick);
     }

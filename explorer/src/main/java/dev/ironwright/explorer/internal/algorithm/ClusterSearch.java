@@ -26,7 +26,7 @@ import dev.ironwright.explorer.search.RowCounts;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.store.DiskException;
-import dev.ironwright.explorer.tables.CutException;
+import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -59,7 +59,7 @@ final class ClusterSearch implements SearchAlgorithm {
     private final Cluster cluster;
     private final LevelStore store;
     private final ClusterMember member;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final Findings findings;
     private final ClusterTotals totals;
     private final ClusterPaths paths;
@@ -79,7 +79,7 @@ final class ClusterSearch implements SearchAlgorithm {
         member = new ClusterMember(tables, context.monitor());
         store = new LevelStore(context.plan(), tables, member.coding());
         partitions = cluster.partitions();
-        limits = new Limits(context, () -> distinct, () -> 0);
+        limits = new SearchLimits(context, () -> distinct, () -> 0);
         findings = context.newFindings();
         totals = new ClusterTotals(tables, context.monitor());
         paths = new ClusterPaths(tables, initial);
@@ -100,7 +100,7 @@ final class ClusterSearch implements SearchAlgorithm {
                 }
                 limits.clear();
             }
-        } catch (CutException _) {
+        } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
         } catch (DiskException _) {
             limits.reach(Limit.DISK);

@@ -11,7 +11,7 @@ import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.search.WorkerTotals;
-import dev.ironwright.explorer.tables.CutException;
+import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -33,7 +33,7 @@ final class DepthFirst implements SearchAlgorithm {
     private final SearchContext context;
     private final DepthFirstStack stack;
     private final Findings findings;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final Worker worker;
     private final List<int[]> initial = new ArrayList<>();
     private final long began = System.nanoTime();
@@ -46,7 +46,7 @@ final class DepthFirst implements SearchAlgorithm {
         tables = context.tables();
         this.context = context;
         stack = new DepthFirstStack(context.plan().maxDepth());
-        limits = new Limits(context, this::distinct, stack::offHeapBytes);
+        limits = new SearchLimits(context, this::distinct, stack::offHeapBytes);
         findings = new Findings(context.monitor().goalNames().size(), false, stack::keep);
         worker =
                 new Worker(
@@ -64,7 +64,7 @@ final class DepthFirst implements SearchAlgorithm {
             pool.call(this::enterInitialStates, this::tick);
             begin(Progress.Phase.SEARCH);
             pool.call(this::descend, this::tick);
-        } catch (CutException _) {
+        } catch (LimitReachedException _) {
             // The limit or finding is already recorded and appears in the verdict.
         } catch (MistakeException e) {
             findings.failed(new Findings.Failure(e.mistake(), -1, -1));
@@ -115,7 +115,7 @@ final class DepthFirst implements SearchAlgorithm {
         for (int i = 0; i < initial.size(); i++) {
             // As in every search order, all initial states are checked, even after a violation.
             if (!withinLimits()) {
-                throw new CutException();
+                throw new LimitReachedException();
             }
             var state = initial.get(i);
             long fingerprint = tables.fingerprint(state);

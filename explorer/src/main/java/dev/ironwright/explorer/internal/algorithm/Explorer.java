@@ -7,7 +7,6 @@ import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
-import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchContext;

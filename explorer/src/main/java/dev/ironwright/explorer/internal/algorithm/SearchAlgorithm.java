@@ -2,7 +2,6 @@ package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.search.SearchContext;
-import dev.ironwright.explorer.search.Worker;
 
 /// A state-space search algorithm. All implementations expand states with a [Worker], and
 /// differ in the order of expansion.

@@ -7,12 +7,12 @@ import dev.ironwright.explorer.internal.trace.Paths;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.internal.trace.ReducedPaths;
 import dev.ironwright.explorer.partialorder.Reduction;
-import dev.ironwright.explorer.search.ChoosingWorker;
 import dev.ironwright.explorer.search.ExactWorker;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
-import dev.ironwright.explorer.search.ReducingWorker;
+import dev.ironwright.explorer.search.PartialOrderWorker;
 import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.SymmetryWorker;
 import dev.ironwright.explorer.search.Worker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -159,8 +159,8 @@ interface StateReduction {
         @Override
         public Worker worker(
                 Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
-            var classes = ReducingWorker.Classes.of(symmetry, tree);
-            return new ReducingWorker(classes, tables, claims, visited, findings, deadlock);
+            var classes = SymmetryWorker.Classes.of(symmetry, tree);
+            return new SymmetryWorker(classes, tables, claims, visited, findings, deadlock);
         }
 
         @Override
@@ -217,7 +217,7 @@ interface StateReduction {
         @Override
         public Worker worker(
                 Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
-            return new ChoosingWorker(
+            return new PartialOrderWorker(
                     reduction.chooser(), tables, claims, visited, findings, deadlock);
         }
 

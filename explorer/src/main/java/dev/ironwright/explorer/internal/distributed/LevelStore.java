@@ -12,7 +12,7 @@ import dev.ironwright.explorer.cluster.FinishedLevel;
 import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.cluster.ValueCoding;
 import dev.ironwright.explorer.store.DiskException;
-import dev.ironwright.explorer.store.SpareFolder;
+import dev.ironwright.explorer.store.SpillFolder;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.io.IOException;
@@ -121,10 +121,10 @@ public final class LevelStore implements AutoCloseable {
 
     private static LevelFiles temporary() {
         try {
-            return new LevelFiles(Files.createTempDirectory(SpareFolder.find(), "ironwright-"));
+            return new LevelFiles(Files.createTempDirectory(SpillFolder.find(), "ironwright-"));
         } catch (IOException e) {
             throw new DiskException(
-                    "cannot create a temporary folder for states in " + SpareFolder.find(), e);
+                    "cannot create a temporary folder for states in " + SpillFolder.find(), e);
         }
     }
 

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.Assumptions;
 import dev.ironwright.invariants.induction.encoding.Conjunct;
-import dev.ironwright.invariants.induction.encoding.FactsBuilder;
+import dev.ironwright.invariants.induction.encoding.PartialStateBuilder;
 import dev.ironwright.invariants.induction.moves.FeasibleMoves;
 import dev.ironwright.invariants.induction.moves.Moves;
 import dev.ironwright.invariants.induction.solver.Case;
@@ -68,7 +68,7 @@ final class BreakingSteps {
     /// Finds every way in which an action can leave the types.
     void leaving(String action, CaseFinder.Receiver to) {
         for (var move : feasible.leaving(action)) {
-            var facts = new FactsBuilder(space.slots());
+            var facts = new PartialStateBuilder(space.slots());
             move.require(facts);
             to.accept(new Case(Optional.of(move), facts.build(), false), move.without());
         }

@@ -7,11 +7,11 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
-import dev.ironwright.invariants.induction.counterexample.Pattern;
 import dev.ironwright.invariants.induction.counterexample.PatternMonitor;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.counterexample.StatePattern;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.moves.Move;
 import dev.ironwright.invariants.induction.solver.Completion;
@@ -48,7 +48,7 @@ final class Counterexamples {
     }
 
     /// A counterexample to induction, with the minimized pattern of the values that cause it.
-    record Small(QueryResult asked, Pattern pattern) {}
+    record Small(QueryResult asked, StatePattern pattern) {}
 
     /// The counterexample as it was found, without a label.
     Counterexample plain(QueryResult result) {
@@ -67,7 +67,7 @@ final class Counterexamples {
             for (boolean pinned : new boolean[] {false, true}) {
                 var skeleton = new InvariantDraft(protocol, small.pattern.matters(), pinned);
                 records.add(skeleton);
-                wanted.add(new PatternMonitor.Wanted(Pattern.ANY, skeleton::isFalseOf));
+                wanted.add(new PatternMonitor.Wanted(StatePattern.ANY, skeleton::isFalseOf));
             }
         }
         var reach = reachability().of(wanted);
@@ -95,7 +95,7 @@ final class Counterexamples {
                         kinds.stream()
                                 .map(kind ->
                                         new PatternMonitor.Wanted(
-                                                Pattern.ANY, state -> hasCopy(state, kind)))
+                                                StatePattern.ANY, state -> hasCopy(state, kind)))
                                 .toList());
     }
 

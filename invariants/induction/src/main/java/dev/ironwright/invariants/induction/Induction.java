@@ -40,11 +40,11 @@ public final class Induction {
             Instance instance, InductionRequest question, Control control, Listener listener) {
         var budget = new TimeBudget(question.limits(), control);
         var narrowed = new RelevantModel(instance).to(question);
-        var findings = new Findings(narrowed, question, budget);
+        var findings = new InductionResults(narrowed, question, budget);
         HangGuard.over(
                 Plan.DEFAULT.stepTime(),
                 budget,
-                () -> QuestionRounds.decide(narrowed, question, budget, findings, listener));
+                () -> ObligationScheduler.decide(narrowed, question, budget, findings, listener));
         return findings.report();
     }
 }

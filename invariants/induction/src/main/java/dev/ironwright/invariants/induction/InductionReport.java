@@ -34,7 +34,7 @@ public record InductionReport(
         List<Initiation> initiation,
         List<Consecution> matrix,
         List<Implication> implications,
-        List<Copies> copies,
+        List<PacketCopyBound> copies,
         long problems,
         Duration elapsed,
         boolean cancelled) {
@@ -101,8 +101,8 @@ public record InductionReport(
     /// What the answers assume that no invariant says, in words; it is so in all reachable states.
     public List<String> assumptions() {
         return copies.stream()
-                .filter(each -> each.most() instanceof Copies.Most.OneWhereExplored)
-                .map(Copies::words)
+                .filter(each -> each.most() instanceof PacketCopyBound.Most.OneWhereExplored)
+                .map(PacketCopyBound::words)
                 .toList();
     }
 

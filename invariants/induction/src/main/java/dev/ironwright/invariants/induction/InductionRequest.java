@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 /// @param limits the size and time limits
 /// @param plan the options of the search that tests whether counterexamples are reachable
 public record InductionRequest(
-        List<String> invariants, List<String> properties, Limits limits, Plan plan) {
+        List<String> invariants, List<String> properties, InductionLimits limits, Plan plan) {
 
     public InductionRequest {
         invariants = List.copyOf(invariants);

@@ -20,7 +20,7 @@ final class SecondCopyCheck {
 
     private final StateSpace space;
     private final List<String> actions;
-    private final Map<Class<?>, Copies.Most> known = new LinkedHashMap<>();
+    private final Map<Class<?>, PacketCopyBound.Most> known = new LinkedHashMap<>();
 
     SecondCopyCheck(StateSpace space) {
         this.space = space;
@@ -31,7 +31,7 @@ final class SecondCopyCheck {
                 if (!seen.add(packet)) {
                     known.put(
                             packet.message().getClass(),
-                            new Copies.Most.Any("an initial state has two copies"));
+                            new PacketCopyBound.Most.Any("an initial state has two copies"));
                 }
             }
         }
@@ -69,7 +69,7 @@ final class SecondCopyCheck {
                 if (whole) {
                     known.put(
                             kind,
-                            new Copies.Most.Any(
+                            new PacketCopyBound.Most.Any(
                                     action + " may resend the packet while it is in flight"));
                 }
                 return;
@@ -78,7 +78,7 @@ final class SecondCopyCheck {
                 return;
             }
         }
-        known.put(kind, new Copies.Most.One());
+        known.put(kind, new PacketCopyBound.Most.One());
     }
 
     /// Notes what the reachable states say.
@@ -87,10 +87,12 @@ final class SecondCopyCheck {
                 kind,
                 switch (secondCopy) {
                     case Reach.Reachable _ ->
-                            new Copies.Most.Any("a reachable state has two copies");
-                    case Reach.Unreachable(long states) -> new Copies.Most.OneWhereExplored(states);
+                            new PacketCopyBound.Most.Any("a reachable state has two copies");
+                    case Reach.Unreachable(long states) ->
+                            new PacketCopyBound.Most.OneWhereExplored(states);
                     case Reach.Unknown(var why) ->
-                            new Copies.Most.Any("not all reachable states were explored: " + why);
+                            new PacketCopyBound.Most.Any(
+                                    "not all reachable states were explored: " + why);
                 });
     }
 
@@ -112,7 +114,7 @@ final class SecondCopyCheck {
         var all = new BitSet();
         for (int packet = 0; packet < space.packetCount(); packet++) {
             var most = known.get(kind(packet));
-            if (most != null && !(most instanceof Copies.Most.Any)) {
+            if (most != null && !(most instanceof PacketCopyBound.Most.Any)) {
                 all.set(packet);
             }
         }
@@ -120,13 +122,15 @@ final class SecondCopyCheck {
     }
 
     /// What is known of each kind.
-    List<Copies> all() {
+    List<PacketCopyBound> all() {
         if (!consumes()) {
             return List.of();
         }
-        var unknown = new Copies.Most.Any("the check for duplicates did not finish");
+        var unknown = new PacketCopyBound.Most.Any("the check for duplicates did not finish");
         return space.kinds().stream()
-                .map(kind -> new Copies(kind.getSimpleName(), known.getOrDefault(kind, unknown)))
+                .map(kind ->
+                        new PacketCopyBound(
+                                kind.getSimpleName(), known.getOrDefault(kind, unknown)))
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Network;
@@ -90,7 +90,7 @@ class InductionAgreementTest {
                 new InductionRequest(
                         names,
                         List.of(),
-                        Limits.DEFAULT,
+                        InductionLimits.DEFAULT,
                         Plan.DEFAULT.withWorkers(1).withMaxStates(500));
         var report = Induction.decide(whole, question, new Control(), Induction.Listener.SILENT);
         var found = new TreeSet<String>();
@@ -148,11 +148,13 @@ class InductionAgreementTest {
             return once.broken();
         }
         var most = Iterables.getOnlyElement(report.copies()).most();
-        assertEquals(!once.copies(), most instanceof Copies.Most.One, most::toString);
-        if (most instanceof Copies.Most.OneWhereExplored) {
+        assertEquals(!once.copies(), most instanceof PacketCopyBound.Most.One, most::toString);
+        if (most instanceof PacketCopyBound.Most.OneWhereExplored) {
             assertTrue(brute.reachesNoCopies());
         }
-        return most instanceof Copies.Most.Any ? brute.steps(packets, 2).broken() : once.broken();
+        return most instanceof PacketCopyBound.Most.Any
+                ? brute.steps(packets, 2).broken()
+                : once.broken();
     }
 
     private static Set<Packet<?>> notes() {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
@@ -34,7 +34,10 @@ class InductionAnswersTest {
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1);
 
     private static InductionReport decide(
-            Class<? extends Protocol<?>> type, Limits limits, Plan plan, String... invariants) {
+            Class<? extends Protocol<?>> type,
+            InductionLimits limits,
+            Plan plan,
+            String... invariants) {
         return Induction.decide(
                 Model.of(type).within(Map.of(), Optional.empty()),
                 new InductionRequest(List.of(invariants), List.of(), limits, plan),
@@ -50,7 +53,7 @@ class InductionAnswersTest {
 
     @Test
     void aBugIsReachableAndItsExecutionEndsWithIt() {
-        var found = only(decide(Ring.class, Limits.DEFAULT, PLAN, "OneHolder"));
+        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
         var trace = assertInstanceOf(Reach.Reachable.class, found.reach()).trace();
         assertEquals(
                 2,
@@ -61,7 +64,7 @@ class InductionAnswersTest {
 
     @Test
     void whatDoesNotMatterIsLeftOut() {
-        var found = only(decide(Ring.class, Limits.DEFAULT, PLAN, "OneHolder"));
+        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
         for (var part : found.pattern()) {
             if (part instanceof RelevantPart.Part(var _, var _, var any)) {
                 assertTrue(any.contains("idle"), part::toString);
@@ -71,13 +74,19 @@ class InductionAnswersTest {
 
     @Test
     void aCutExplorationLeavesItOpenWhetherItIsReachable() {
-        var found = only(decide(Ring.class, Limits.DEFAULT, PLAN.withMaxDepth(1), "OneHolder"));
+        var found =
+                only(
+                        decide(
+                                Ring.class,
+                                InductionLimits.DEFAULT,
+                                PLAN.withMaxDepth(1),
+                                "OneHolder"));
         assertInstanceOf(Reach.Unknown.class, found.reach());
     }
 
     @Test
     void withoutTimeNothingIsYes() {
-        var hurried = Limits.DEFAULT.withTime(java.time.Duration.ofNanos(1));
+        var hurried = InductionLimits.DEFAULT.withTime(java.time.Duration.ofNanos(1));
         var report = decide(Ring.class, hurried, PLAN, "Idle");
         assertEquals("unknown", report.verdict());
         assertTrue(report.answers().allMatch(InductionAnswer.Unknown.class::isInstance));
@@ -91,7 +100,10 @@ class InductionAnswersTest {
                 Induction.decide(
                         Model.of(Ring.class).within(Map.of(), Optional.empty()),
                         new InductionRequest(
-                                List.of("Idle"), List.of("OneHolder"), Limits.DEFAULT, PLAN),
+                                List.of("Idle"),
+                                List.of("OneHolder"),
+                                InductionLimits.DEFAULT,
+                                PLAN),
                         control,
                         Induction.Listener.SILENT);
         assertTrue(report.cancelled());
@@ -104,19 +116,22 @@ class InductionAnswersTest {
 
     @Test
     void whatEveryStepKeepsIsInductive() {
-        assertEquals("inductive", decide(Ring.class, Limits.DEFAULT, PLAN, "Idle").verdict());
+        assertEquals(
+                "inductive", decide(Ring.class, InductionLimits.DEFAULT, PLAN, "Idle").verdict());
     }
 
     @Test
     void aStepThatLeavesTheTypesIsBroken() {
-        var report = decide(Leaving.class, Limits.DEFAULT, PLAN, "Small");
+        var report = decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Small");
         assertEquals(Set.of(InductionReport.TYPES), report.broken());
         assertTrue(only(report).explanation().orElseThrow().contains("Counter[count=7]"));
     }
 
     @Test
     void unlessAnInvariantExcludesIt() {
-        assertEquals("inductive", decide(Leaving.class, Limits.DEFAULT, PLAN, "Even").verdict());
+        assertEquals(
+                "inductive",
+                decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Even").verdict());
     }
 
     @Test
@@ -124,14 +139,14 @@ class InductionAnswersTest {
         var refused =
                 assertThrows(
                         InductionException.class,
-                        () -> decide(Unlimited.class, Limits.DEFAULT, PLAN, "Positive"));
+                        () -> decide(Unlimited.class, InductionLimits.DEFAULT, PLAN, "Positive"));
         assertTrue(
                 String.valueOf(refused.getMessage()).contains("finite domain for Counter.count"));
     }
 
     @Test
     void aClaimAboutAllPacketsIsAskedAboutEverySetOfThem() {
-        var found = only(decide(Ring.class, Limits.DEFAULT, PLAN, "OneIsPassed"));
+        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneIsPassed"));
         assertEquals(1, found.before().network().size());
         assertEquals(2, found.step().orElseThrow().after().network().size());
         assertInstanceOf(Reach.Reachable.class, found.reach());
@@ -141,7 +156,8 @@ class InductionAnswersTest {
     void tooManyPacketsAtOnceAreRefusedWithTheirNumber() {
         var instance = Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty());
         var question =
-                new InductionRequest(List.of("OneIsPassed"), List.of(), Limits.DEFAULT, PLAN);
+                new InductionRequest(
+                        List.of("OneIsPassed"), List.of(), InductionLimits.DEFAULT, PLAN);
         var refused =
                 assertThrows(
                         InductionException.class,
@@ -162,18 +178,25 @@ class InductionAnswersTest {
     @Test
     void whatIsSentOnceIsNotThereASecondTimeAfterDelivery() {
         var report =
-                decide(Permit.class, Limits.DEFAULT, PLAN, "OneHas", "UnderWayOrHeld", "OnePass");
+                decide(
+                        Permit.class,
+                        InductionLimits.DEFAULT,
+                        PLAN,
+                        "OneHas",
+                        "UnderWayOrHeld",
+                        "OnePass");
         assertEquals("inductive", report.verdict(), report::toString);
         assertEquals(List.of(), report.assumptions());
         assertTrue(
-                report.copies().contains(new Copies("Pass", new Copies.Most.One())),
+                report.copies()
+                        .contains(new PacketCopyBound("Pass", new PacketCopyBound.Most.One())),
                 () -> report.copies().toString());
     }
 
     /// Nothing says that who has granted does not grant again; the reachable states do.
     @Test
     void thatThereIsOneCopyIsAssumedWhereEveryReachableStateHasOne() {
-        var report = decide(Allowance.class, Limits.DEFAULT, PLAN, "GrantIsNew");
+        var report = decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew");
         assertEquals(1, report.assumptions().size());
         assertEquals(List.of("Send"), actionsThatBreak(report));
     }
@@ -186,7 +209,7 @@ class InductionAnswersTest {
                         new InductionRequest(
                                 List.of("GrantIsNew"),
                                 List.of(),
-                                Limits.DEFAULT,
+                                InductionLimits.DEFAULT,
                                 PLAN.withMaxStates(500)),
                         new Control(),
                         Induction.Listener.SILENT);
@@ -207,7 +230,10 @@ class InductionAnswersTest {
                 Induction.decide(
                         Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty()),
                         new InductionRequest(
-                                List.of("Idle", "OneIsPassed"), List.of(), Limits.DEFAULT, PLAN),
+                                List.of("Idle", "OneIsPassed"),
+                                List.of(),
+                                InductionLimits.DEFAULT,
+                                PLAN),
                         new Control(),
                         Induction.Listener.SILENT);
         assertEquals("unknown", report.verdict());
@@ -218,7 +244,7 @@ class InductionAnswersTest {
 
     @Test
     void theSkeletonCompiles(@TempDir Path folder) throws IOException {
-        var found = only(decide(Allowance.class, Limits.DEFAULT, PLAN, "GrantIsNew"));
+        var found = only(decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew"));
         var source = folder.resolve("Holder.java");
         Files.writeString(
                 source,

@@ -10,11 +10,11 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.report.Event;
-import dev.ironwright.invariants.report.Seal;
+import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
-import dev.ironwright.invariants.report.text.Plain;
+import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
 
@@ -97,12 +97,12 @@ public record ItfFile(
                         .collect(
                                 Collectors.joining(
                                         ",\n    ", "  \"states\": [\n    ", "\n  ]\n}\n")));
-        return Plain.json(text.toString());
+        return ControlCharacters.json(text.toString());
     }
 
     /// The same with a seal, by which a command knows the file for one of ours.
     public static String sealed(JsonObject trace) {
-        return Seal.inJson("\"#meta\": {", text(trace));
+        return FileChecksum.inJson("\"#meta\": {", text(trace));
     }
 
     private static Integer loop(JsonElement place, int states) {

@@ -23,14 +23,14 @@ import java.util.Optional;
 /// Checks mutants with the same bounds, network and claims as the original model.
 public final class MutantRunner {
 
-    private final Behaviour behaviour;
+    private final StateSpaceSignature behaviour;
     private final Plan plan;
     private final Instance model;
 
     /// @param original the result of checking the original model
     /// @param plan the limits for each mutant
     public MutantRunner(Report original, Plan plan) {
-        this.behaviour = Behaviour.of(original);
+        this.behaviour = StateSpaceSignature.of(original);
         this.plan = plan;
         model = original.instance();
     }
@@ -106,7 +106,7 @@ public final class MutantRunner {
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     new MutantOutcome.Stopped(limit, distinct);
             case Verdict.Holds() ->
-                    Behaviour.of(report).equals(behaviour)
+                    StateSpaceSignature.of(report).equals(behaviour)
                             ? new MutantOutcome.Same()
                             : new MutantOutcome.Survived(distinct);
         };

@@ -4,18 +4,18 @@ package dev.ironwright.invariants.report;
 ///
 /// @param lead the opening words with their separator, such as `Violated: `
 /// @param text the rest of the message
-public record Sentence(Mood mood, String lead, String text) {
+public record Sentence(Severity mood, String lead, String text) {
 
     public static Sentence good(String lead, String text) {
-        return new Sentence(Mood.GOOD, lead, text);
+        return new Sentence(Severity.GOOD, lead, text);
     }
 
     public static Sentence careful(String lead, String text) {
-        return new Sentence(Mood.CAUTION, lead, text);
+        return new Sentence(Severity.CAUTION, lead, text);
     }
 
     public static Sentence bad(String lead, String text) {
-        return new Sentence(Mood.BAD, lead, text);
+        return new Sentence(Severity.BAD, lead, text);
     }
 
     @Override

@@ -62,7 +62,7 @@ public record VerdictSentence(Report report, boolean continued) {
                                     + " Final.");
             case Verdict.Unreached(var goals) ->
                     new Sentence(
-                            continued ? Mood.CAUTION : Mood.BAD,
+                            continued ? Severity.CAUTION : Severity.BAD,
                             "Not reached: ",
                             "%s %s true in none of the %s."
                                     .formatted(
@@ -113,7 +113,7 @@ public record VerdictSentence(Report report, boolean continued) {
                 report.remarks().further().stream().anyMatch(Verdict.Unreached.class::isInstance);
         return Optional.of(
                 new Sentence(
-                        Mood.NEUTRAL,
+                        Severity.NEUTRAL,
                         "",
                         "No other violation in the "
                                 + states()

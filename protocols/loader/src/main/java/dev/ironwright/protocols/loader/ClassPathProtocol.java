@@ -1,6 +1,10 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.loader.internal.lint.ModelClasses;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
 import java.io.File;
 import java.lang.classfile.ClassFile;

@@ -4,6 +4,9 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,6 +2,9 @@ package dev.ironwright.protocols.loader;
 
 import com.google.common.collect.Maps;
 
+import dev.ironwright.protocols.loader.internal.lint.ModelClasses;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.List;

@@ -73,18 +73,18 @@ public record Completion(String name, String detail, Call call) {
         var written = HERE + (rest.lines().findFirst().orElse("").isBlank() ? ";" : "");
         var asked = new SourceFile(file.name(), text.substring(0, start) + written + rest);
         var all = files.stream().map(each -> each.equals(file) ? asked : each).toList();
-        return CheckedSources.read(
+        return ResolvedSources.read(
                 all, checked -> new Finder(checked, prefix, asked).completions());
     }
 
     private static final class Finder {
 
-        private final CheckedSources checked;
+        private final ResolvedSources checked;
         private final String prefix;
         private final SourceFile file;
         private final Map<String, Completion> found = new LinkedHashMap<>();
 
-        Finder(CheckedSources checked, String prefix, SourceFile file) {
+        Finder(ResolvedSources checked, String prefix, SourceFile file) {
             this.checked = checked;
             this.prefix = prefix;
             this.file = file;

@@ -9,12 +9,14 @@ package dev.ironwright.protocols.loader;
 public record Diagnostic(String file, int line, int column, String message, String sourceLine) {
 
     /// About a whole file.
-    static Diagnostic of(String file, String message) {
+    /// @hidden for the internal packages only
+    public static Diagnostic of(String file, String message) {
         return new Diagnostic(file, 0, 0, message, "");
     }
 
     /// About a line of a file.
-    static Diagnostic of(SourceFile file, int line, int column, String message) {
+    /// @hidden for the internal packages only
+    public static Diagnostic of(SourceFile file, int line, int column, String message) {
         return new Diagnostic(file.name(), line, column, message, file.line(line));
     }
 

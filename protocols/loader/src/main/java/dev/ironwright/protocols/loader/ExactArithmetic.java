@@ -3,6 +3,9 @@ package dev.ironwright.protocols.loader;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
 
+import dev.ironwright.protocols.loader.internal.instrument.ExactCallRewriter;
+import dev.ironwright.protocols.loader.internal.instrument.StableCollections;
+import dev.ironwright.protocols.loader.internal.instrument.WrapAround;
 import dev.ironwright.protocols.model.Exact;
 
 import java.io.IOException;
@@ -69,7 +72,8 @@ public final class ExactArithmetic {
     ///
     /// @param classes provides the class files of the types that the code uses; stack maps need
     ///     their common superclasses
-    static byte[] in(byte[] classFile, ClassLoader classes) {
+    /// @hidden for the internal packages only
+    public static byte[] in(byte[] classFile, ClassLoader classes) {
         var hierarchy =
                 ClassHierarchyResolver.ofResourceParsing(classes)
                         .orElse(ClassHierarchyResolver.defaultResolver())
@@ -146,8 +150,8 @@ public final class ExactArithmetic {
             case IncrementInstruction _ -> true;
             case OperatorInstruction it -> OPERATIONS.containsKey(it.opcode());
             case ConvertInstruction it -> CASTS.containsKey(it.opcode());
-            case InvokeInstruction it -> ExactCalls.of(it).isPresent();
-            case InvokeDynamicInstruction it -> ExactCalls.of(it).isPresent();
+            case InvokeInstruction it -> ExactCallRewriter.of(it).isPresent();
+            case InvokeDynamicInstruction it -> ExactCallRewriter.of(it).isPresent();
             default -> false;
         };
     }
@@ -181,9 +185,11 @@ public final class ExactArithmetic {
                             MethodTypeDesc.of(
                                     it.toType().upperBound(), it.fromType().upperBound()));
             case InvokeInstruction it ->
-                    ExactCalls.of(it).ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
+                    ExactCallRewriter.of(it)
+                            .ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
             case InvokeDynamicInstruction it ->
-                    ExactCalls.of(it).ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
+                    ExactCallRewriter.of(it)
+                            .ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
             default -> to.with(element);
         }
     }

@@ -1,5 +1,11 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.loader.internal.lint.ImpureCalls;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.DeclaredType;
+import dev.ironwright.protocols.loader.internal.source.ParsedFile;
+import dev.ironwright.protocols.loader.internal.source.TypeNames;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

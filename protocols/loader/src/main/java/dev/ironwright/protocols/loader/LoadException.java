@@ -26,11 +26,13 @@ public final class LoadException extends RuntimeException {
         this.diagnostics = diagnostics.stream().sorted(IN_ORDER).toList();
     }
 
-    LoadException(String message) {
+    /// @hidden for the internal packages only
+    public LoadException(String message) {
         this(message, List.of());
     }
 
-    LoadException(String message, Throwable cause) {
+    /// @hidden for the internal packages only
+    public LoadException(String message, Throwable cause) {
         super(message, cause);
         this.diagnostics = List.of();
     }

@@ -1,5 +1,15 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.loader.internal.instrument.ExtendedClassLoader;
+import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
+import dev.ironwright.protocols.loader.internal.lint.MistakeScan;
+import dev.ironwright.protocols.loader.internal.lint.ModelClasses;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.Jar;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.SourceOutline;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
+import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;

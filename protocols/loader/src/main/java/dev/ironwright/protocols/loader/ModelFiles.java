@@ -6,6 +6,10 @@ import dev.ironwright.protocols.Conjunction;
 import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.StepConjunction;
 import dev.ironwright.protocols.history.Linearizable;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.SourceOutline;
+import dev.ironwright.protocols.loader.internal.source.SourceTree;
+import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

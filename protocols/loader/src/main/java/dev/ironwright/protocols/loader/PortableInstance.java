@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;

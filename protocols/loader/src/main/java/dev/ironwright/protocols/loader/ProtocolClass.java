@@ -1,6 +1,9 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.loader.internal.lint.MistakeScan;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;

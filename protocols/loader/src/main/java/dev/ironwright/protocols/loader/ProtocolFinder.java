@@ -2,6 +2,10 @@ package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.SourceOutline;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
+import dev.ironwright.protocols.loader.internal.source.SourceTree;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -72,7 +72,7 @@ public final class Renaming {
 
     /// What compiled must compile with the other name.
     private static void check(List<SourceFile> before, List<SourceFile> after) {
-        var compiler = CheckedSources.compiler();
+        var compiler = ResolvedSources.compiler();
         var result = compiler.compile(after);
         if (!result.succeeded() && compiler.compile(before).succeeded()) {
             var first = CompilerMessages.of(result.messages()).errors().getFirst();
@@ -91,7 +91,7 @@ public final class Renaming {
 
     /// Every place that says the same as this one, in order; none when nothing is declared here.
     private static List<Occurrence> found(List<SourceFile> files, SourceFile file, int place) {
-        return CheckedSources.read(
+        return ResolvedSources.read(
                 files,
                 checked -> {
                     var all = new ArrayList<Occurrence>();
@@ -116,7 +116,7 @@ public final class Renaming {
     /// All that bears the same name by the rules of Java: a record's component is a field, a method and a
     /// parameter, and a method is named as the one that it overrides.
     private static Set<Element> alike(
-            CheckedSources checked, Element element, List<Occurrence> all) {
+            ResolvedSources checked, Element element, List<Occurrence> all) {
         var owner = element.getEnclosingElement();
         var record = owner instanceof ExecutableElement ? owner.getEnclosingElement() : owner;
         if (record instanceof TypeElement type && type.getKind() == ElementKind.RECORD) {
@@ -139,7 +139,7 @@ public final class Renaming {
     }
 
     private static Set<Element> component(
-            CheckedSources checked, TypeElement record, Element element) {
+            ResolvedSources checked, TypeElement record, Element element) {
         var name = element.getSimpleName();
         var component =
                 record.getRecordComponents().stream()
@@ -164,7 +164,7 @@ public final class Renaming {
 
     /// The method with those that override it and that it overrides.
     private static Set<Element> family(
-            CheckedSources checked, ExecutableElement method, List<Occurrence> all) {
+            ResolvedSources checked, ExecutableElement method, List<Occurrence> all) {
         var elements = checked.task().getElements();
         var family = new HashSet<Element>(Set.of(method));
         var candidates = new HashSet<ExecutableElement>();
@@ -199,7 +199,7 @@ public final class Renaming {
     }
 
     private static boolean related(
-            CheckedSources checked, ExecutableElement one, ExecutableElement other) {
+            ResolvedSources checked, ExecutableElement one, ExecutableElement other) {
         var elements = checked.task().getElements();
         return elements.overrides(one, other, (TypeElement) one.getEnclosingElement())
                 || elements.overrides(other, one, (TypeElement) other.getEnclosingElement());
@@ -208,13 +208,13 @@ public final class Renaming {
     /// Collects the names in a file that the compiler has resolved.
     private static final class Names extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
-        private final CheckedSources checked;
+        private final ResolvedSources checked;
         private final SourceFile file;
         private final CompilationUnitTree unit;
         private final List<Occurrence> into;
 
         Names(
-                CheckedSources checked,
+                ResolvedSources checked,
                 SourceFile file,
                 CompilationUnitTree unit,
                 List<Occurrence> into) {

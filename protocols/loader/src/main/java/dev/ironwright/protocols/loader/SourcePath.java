@@ -2,6 +2,10 @@ package dev.ironwright.protocols.loader;
 
 import com.sun.source.util.JavacTask;
 
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.SourceTree;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

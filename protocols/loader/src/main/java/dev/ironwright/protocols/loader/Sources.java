@@ -3,6 +3,8 @@ package dev.ironwright.protocols.loader;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 
+import dev.ironwright.protocols.loader.internal.source.DeclaredType;
+import dev.ironwright.protocols.loader.internal.source.ParsedFile;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.LinkedHashMap;
@@ -40,7 +42,8 @@ public final class Sources {
         return files.get();
     }
 
-    List<ParsedFile> parsed() {
+    /// @hidden for the internal packages only
+    public List<ParsedFile> parsed() {
         return parsed.get();
     }
 
@@ -71,7 +74,8 @@ public final class Sources {
     }
 
     /// Something that is to be said of a type, where it is declared.
-    Diagnostic about(Class<?> type, String message) {
+    /// @hidden for the internal packages only
+    public Diagnostic about(Class<?> type, String message) {
         return declared(type.getName())
                 .map(there -> Diagnostic.of(there.in().file(), there.lineOfName(""), 0, message))
                 .orElseGet(() -> Diagnostic.of(type.getName(), message));
@@ -83,7 +87,8 @@ public final class Sources {
     }
 
     /// The number of the file that this place is in; that of no file when it is in none.
-    int indexOf(Mistake.Site site) {
+    /// @hidden for the internal packages only
+    public int indexOf(Mistake.Site site) {
         return locate(site).map(span -> files().indexOf(span.file())).orElse(files().size());
     }
 

@@ -4,6 +4,9 @@ import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ParserConfiguration.LanguageLevel;
 
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.Libraries;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.classfile.ClassFile;

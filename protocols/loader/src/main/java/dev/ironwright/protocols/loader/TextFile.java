@@ -36,7 +36,8 @@ public final class TextFile {
     }
 
     /// What a file with these bytes says, without its mark.
-    static String decode(byte[] bytes) throws UndecodableException {
+    /// @hidden for the internal packages only
+    public static String decode(byte[] bytes) throws UndecodableException {
         var marked = encodingOf(bytes);
         var mark = marked.map(charset -> markOf(charset).length).orElse(0);
         return decode(bytes, mark, marked.orElse(StandardCharsets.UTF_8));

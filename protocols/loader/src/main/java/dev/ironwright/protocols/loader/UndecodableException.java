@@ -29,7 +29,8 @@ public final class UndecodableException extends CharacterCodingException {
     }
 
     /// What is wrong and what to do, without the line.
-    String rule() {
+    /// @hidden for the internal packages only
+    public String rule() {
         return rule;
     }
 

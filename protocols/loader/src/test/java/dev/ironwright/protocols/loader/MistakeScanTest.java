@@ -3,6 +3,7 @@ package dev.ironwright.protocols.loader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.Mistake;
 
 import org.junit.jupiter.api.Test;

@@ -8,12 +8,12 @@ import dev.ironwright.protocols.model.MistakeException;
 import java.util.List;
 
 /// Builds the source text of small models for loader tests.
-final class ModelText {
+public final class ModelText {
 
     private ModelText() {}
 
     /// A healthy model with these members besides, and these imports.
-    static SourceFile with(String imports, String members) {
+    public static SourceFile with(String imports, String members) {
         return new SourceFile(
                 "Toy.java",
                 """

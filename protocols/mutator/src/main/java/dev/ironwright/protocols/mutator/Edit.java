@@ -11,16 +11,16 @@ import java.util.List;
 /// @param what a description, such as `sends the message twice`
 /// @param begin the offset of the first replaced character
 /// @param end the offset after the last replaced character
-record Edit(Kind kind, String what, Body body, int begin, int end, String replacement) {
+record Edit(Kind kind, String what, TargetMethod body, int begin, int end, String replacement) {
 
     /// Writes this instead of the node.
-    static Edit replace(Kind kind, String what, Body body, Node node, String replacement) {
+    static Edit replace(Kind kind, String what, TargetMethod body, Node node, String replacement) {
         var text = body.text();
         return new Edit(kind, what, body, text.begin(node), text.end(node), replacement);
     }
 
     /// Leaves out a statement, with the lines that hold nothing else.
-    static Edit remove(Kind kind, String what, Body body, Node statement) {
+    static Edit remove(Kind kind, String what, TargetMethod body, Node statement) {
         var content = body.text().file().text();
         int begin = body.text().begin(statement);
         int end = body.text().end(statement);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 ///
 /// @param bodies the methods, in source order
 /// @param records the model's records, by simple name
-record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
+record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> records) {
 
     private static final Set<String> JUDGES =
             Set.of(
@@ -50,13 +50,14 @@ record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
                     "Specification");
 
     static ModelCode of(Loaded loaded) {
-        var declared = new ArrayList<Body>();
+        var declared = new ArrayList<TargetMethod>();
         var records = new ArrayList<RecordDeclaration>();
         for (var file : loaded.sources().files()) {
             var unit = parse(file);
-            var text = Text.of(file);
+            var text = SourceOffsets.of(file);
             for (var type : types(unit).filter(type -> !judges(type)).toList()) {
-                type.getMethods().forEach(method -> declared.add(new Body(text, type, method)));
+                type.getMethods()
+                        .forEach(method -> declared.add(new TargetMethod(text, type, method)));
             }
             records.addAll(unit.findAll(RecordDeclaration.class));
         }
@@ -116,7 +117,8 @@ record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
         };
     }
 
-    private static List<Body> reached(List<Body> declared, Predicate<Body> begin) {
+    private static List<TargetMethod> reached(
+            List<TargetMethod> declared, Predicate<TargetMethod> begin) {
         Set<Node> reached = Collections.newSetFromMap(new IdentityHashMap<>());
         var todo = new ArrayDeque<>(declared.stream().filter(begin).toList());
         while (!todo.isEmpty()) {
@@ -128,7 +130,7 @@ record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
         return declared.stream().filter(body -> reached.contains(body.method())).toList();
     }
 
-    private static Stream<Body> called(Body body, List<Body> declared) {
+    private static Stream<TargetMethod> called(TargetMethod body, List<TargetMethod> declared) {
         var calls = body.all(MethodCallExpr.class).stream();
         var references = body.all(MethodReferenceExpr.class).stream();
         return Stream.concat(
@@ -139,22 +141,22 @@ record ModelCode(List<Body> bodies, Map<String, RecordDeclaration> records) {
     }
 
     /// The methods that a call may mean.
-    Stream<Body> targets(MethodCallExpr call) {
+    Stream<TargetMethod> targets(MethodCallExpr call) {
         return targets(call, bodies);
     }
 
-    private static Stream<Body> targets(MethodCallExpr call, List<Body> declared) {
+    private static Stream<TargetMethod> targets(MethodCallExpr call, List<TargetMethod> declared) {
         return declared.stream()
                 .filter(each -> isNamed(each, call.getNameAsString()))
                 .filter(each -> accepts(each, call.getArguments().size()));
     }
 
-    private static boolean isNamed(Body body, String name) {
+    private static boolean isNamed(TargetMethod body, String name) {
         return body.method().getNameAsString().equals(name)
                 && !body.method().getNameAsString().equals("setup");
     }
 
-    private static boolean accepts(Body body, int arguments) {
+    private static boolean accepts(TargetMethod body, int arguments) {
         var parameters = body.method().getParameters();
         return parameters.size() == arguments
                 || parameters.getLast().filter(last -> last.isVarArgs()).isPresent();

@@ -39,15 +39,15 @@ public final class Mutator {
 
     /// File by file; an edit that two rules propose is made once.
     private static List<Edit> edits(ModelCode code) {
-        var updates = new Updates(code);
+        var updates = new UpdateMutations(code);
         var all =
                 code.bodies().stream()
                         .flatMap(body ->
                                 Stream.of(
-                                                Guards.in(body),
-                                                Comparisons.in(body),
+                                                GuardMutations.in(body),
+                                                ComparisonMutations.in(body),
                                                 updates.in(body),
-                                                Sends.in(body))
+                                                SendMutations.in(body))
                                         .flatMap(edits -> edits))
                         .toList();
         return all.stream()

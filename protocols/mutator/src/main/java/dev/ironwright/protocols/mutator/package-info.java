@@ -1,7 +1,7 @@
 /// Generates source mutants of a model, to test whether its claims detect bugs.
 ///
-/// The entry point is [Mutator]. [ModelCode] finds the methods to mutate, and [Guards],
-/// [Comparisons], [Updates] and [Sends] each propose one kind of edit. Callers compile and
+/// The entry point is [Mutator]. [ModelCode] finds the methods to mutate, and [GuardMutations],
+/// [ComparisonMutations], [UpdateMutations] and [SendMutations] each propose one kind of edit. Callers compile and
 /// check the mutants.
 @NullMarked
 package dev.ironwright.protocols.mutator;

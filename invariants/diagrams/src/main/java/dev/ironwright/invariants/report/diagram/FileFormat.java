@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
 
-import dev.ironwright.invariants.report.Seal;
+import dev.ironwright.invariants.report.FileChecksum;
 
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +28,7 @@ public record FileFormat<T>(String title, Function<T, byte[]> writer, List<Strin
             String title, String remark, Function<T, String> text, String... endings) {
         return new FileFormat<>(
                 title,
-                content -> Seal.in(text.apply(content), remark).getBytes(UTF_8),
+                content -> FileChecksum.in(text.apply(content), remark).getBytes(UTF_8),
                 List.of(endings));
     }
 

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.Change;
+import dev.ironwright.invariants.report.StateChange;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
@@ -179,7 +179,7 @@ public final class Sequencer {
     private void write(int row, int lane, GlobalState before, GlobalState after) {
         if (after.shared().isPresent() && !after.shared().equals(before.shared())) {
             var changed =
-                    Change.between(
+                    StateChange.between(
                                     "",
                                     Trees.of(before.shared().orElseThrow()),
                                     Trees.of(after.shared().get()))
@@ -198,12 +198,12 @@ public final class Sequencer {
     }
 
     /// A change of the shared variables, such as `turn = 1`.
-    private static String text(Change change) {
+    private static String text(StateChange change) {
         var name = change.path().replaceFirst("^\\.", "");
         return switch (change) {
-            case Change.Replaced(var _, var _, var now) -> name + " = " + ValueText.shown(now);
-            case Change.Added(var _, var element) -> name + " + " + ValueText.shown(element);
-            case Change.Removed(var _, var element) -> name + " − " + ValueText.shown(element);
+            case StateChange.Replaced(var _, var _, var now) -> name + " = " + ValueText.shown(now);
+            case StateChange.Added(var _, var element) -> name + " + " + ValueText.shown(element);
+            case StateChange.Removed(var _, var element) -> name + " − " + ValueText.shown(element);
         };
     }
 

@@ -41,7 +41,7 @@ final class LocalSteps {
             return known;
         }
         ids.put(state, states.size());
-        states.add(Values.of(state));
+        states.add(StateFields.of(state));
         return states.size() - 1;
     }
 

@@ -57,7 +57,7 @@ public record StateMachine(
         private static String line(String name, Tree value, boolean alone) {
             var text = ValueText.shown(value);
             var speaks =
-                    value instanceof Tree.Text && (alone || name.endsWith(Values.KIND))
+                    value instanceof Tree.Text && (alone || name.endsWith(StateFields.KIND))
                             || value instanceof Tree.Variant;
             return speaks && alone ? text : name + " = " + text;
         }
@@ -80,7 +80,7 @@ public record StateMachine(
 
     /// The place of the node that a state of the host belongs to, or -1 when the search met none like it.
     public int nodeOf(Object state) {
-        var values = Machines.chosen(Values.of(state), fields);
+        var values = Machines.chosen(StateFields.of(state), fields);
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).values.equals(values)) {
                 return i;

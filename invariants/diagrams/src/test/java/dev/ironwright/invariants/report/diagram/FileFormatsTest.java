@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.report.Seal;
+import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Model;
 
@@ -173,8 +173,8 @@ class FileFormatsTest {
 
     @Test
     void whatWasWrittenIsKnownAgain() {
-        assertTrue(Seal.isWhole(text("html")));
-        assertFalse(Seal.isWhole(text("svg").replace("Hear", "hear")));
+        assertTrue(FileChecksum.isWhole(text("html")));
+        assertFalse(FileChecksum.isWhole(text("svg").replace("Hear", "hear")));
         assertEquals(Optional.empty(), format("bug.itf.json"));
     }
 }

@@ -9,17 +9,17 @@ public final class TimeBudget {
 
     private static final Duration LEAST = Duration.ofMillis(1);
 
-    private final Limits limits;
+    private final InductionLimits limits;
     private final Control control;
     private final long start;
     private final Duration end;
 
     /// Begins now.
-    public TimeBudget(Limits limits, Control control) {
+    public TimeBudget(InductionLimits limits, Control control) {
         this(limits, control, System.nanoTime(), limits.time());
     }
 
-    private TimeBudget(Limits limits, Control control, long start, Duration end) {
+    private TimeBudget(InductionLimits limits, Control control, long start, Duration end) {
         this.limits = limits;
         this.control = control;
         this.start = start;

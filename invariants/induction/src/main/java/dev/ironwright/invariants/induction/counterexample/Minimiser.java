@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.Assumptions;
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.Facts;
+import dev.ironwright.invariants.induction.encoding.PartialState;
 import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
@@ -29,8 +29,8 @@ public final class Minimiser {
 
     private final StateSpace space;
     private final Assumptions conjunction;
-    private final Set<Facts> breaking;
-    private final Facts facts;
+    private final Set<PartialState> breaking;
+    private final PartialState facts;
     private final List<Element> elements = new ArrayList<>();
 
     /// A variable or packet of a counterexample, with its irrelevant fields and the values that
@@ -51,7 +51,7 @@ public final class Minimiser {
     }
 
     /// @param breaking what breaks the claim in the same way
-    public Minimiser(Assumptions conjunction, Facts facts, Set<Facts> breaking) {
+    public Minimiser(Assumptions conjunction, PartialState facts, Set<PartialState> breaking) {
         this.conjunction = conjunction;
         this.facts = facts;
         this.breaking = breaking;
@@ -65,7 +65,7 @@ public final class Minimiser {
     }
 
     /// The pattern that is left.
-    public Pattern minimise(Exclusion exclusion) {
+    public StatePattern minimise(Exclusion exclusion) {
         for (var element : elements) {
             if (Fields.isOpened(element.value)) {
                 Fields.paths(element.value).forEach(path -> tryWithout(element, path));
@@ -80,7 +80,7 @@ public final class Minimiser {
                 slots.put(element.slot, element.allowed);
             }
         }
-        return new Pattern(slots, packets, exclusion, matters(slots, exclusion));
+        return new StatePattern(slots, packets, exclusion, matters(slots, exclusion));
     }
 
     private List<RelevantPart> matters(Map<Integer, BitSet> slots, Exclusion exclusion) {
@@ -153,7 +153,7 @@ public final class Minimiser {
                 });
     }
 
-    private Facts variant(int[] chosen) {
+    private PartialState variant(int[] chosen) {
         var values = ImmutableIntArray.builder();
         var packets = new HashSet<Integer>();
         for (int i = 0; i < chosen.length; i++) {
@@ -163,7 +163,7 @@ public final class Minimiser {
                 packets.add(chosen[i]);
             }
         }
-        return new Facts(
+        return new PartialState(
                 facts.slots(),
                 values.build(),
                 ImmutableIntArray.copyOf(packets.stream().mapToInt(p -> p).sorted()));

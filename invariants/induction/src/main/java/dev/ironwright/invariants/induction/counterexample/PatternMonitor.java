@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// A search monitor that treats each counterexample [Pattern] as a reachability goal.
+/// A search monitor that treats each counterexample [StatePattern] as a reachability goal.
 public final class PatternMonitor implements Constrained {
 
     /// So many at a time.
@@ -39,7 +39,7 @@ public final class PatternMonitor implements Constrained {
     /// A state pattern to search for, with a predicate that confirms a match.
     ///
     /// @param shows evaluated on matching states; must be thread-safe
-    public record Wanted(Pattern pattern, Predicate<GlobalState> shows) {}
+    public record Wanted(StatePattern pattern, Predicate<GlobalState> shows) {}
 
     PatternMonitor(StateSpace space, Tables tables, List<Wanted> wanted) {
         claims = Monitors.of(tables);
@@ -52,14 +52,14 @@ public final class PatternMonitor implements Constrained {
         return "pattern " + pattern;
     }
 
-    /// Matches state vectors against a [Pattern], caching the result for each slot value.
+    /// Matches state vectors against a [StatePattern], caching the result for each slot value.
     private static final class Matcher {
         private final Tables tables;
         private final Map<Integer, Part> slots = new ConcurrentHashMap<>();
         private final List<Packets> packets = new ArrayList<>();
         private final Packets absent;
 
-        Matcher(StateSpace space, Tables tables, Pattern pattern) {
+        Matcher(StateSpace space, Tables tables, StatePattern pattern) {
             this.tables = tables;
             pattern.slots()
                     .forEach((slot, allowed) -> {

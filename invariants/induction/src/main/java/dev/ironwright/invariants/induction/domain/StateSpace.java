@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
@@ -42,7 +42,7 @@ public final class StateSpace {
     /// A combination of sender, destination and message type.
     public record Route(HostId source, HostId destination, Class<?> message) {}
 
-    public StateSpace(Instance instance, Limits limits) {
+    public StateSpace(Instance instance, InductionLimits limits) {
         this.instance = instance;
         steps = new StepRunner(instance);
         types = new TypeValues(instance.domains(), limits.values());

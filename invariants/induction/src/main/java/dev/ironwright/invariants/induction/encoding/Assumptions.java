@@ -14,7 +14,7 @@ public record Assumptions(StateSpace space, List<Conjunct> conjuncts) {
     }
 
     /// True when these facts cannot be together.
-    public boolean contradicts(Facts facts) {
+    public boolean contradicts(PartialState facts) {
         for (var conjunct : conjuncts) {
             if (conjunct.contradicts(facts)) {
                 return true;

@@ -97,7 +97,7 @@ public final class ClaimAxis {
     }
 
     /// Says what an element says; false when something else was said.
-    boolean require(int element, FactsBuilder facts) {
+    boolean require(int element, PartialStateBuilder facts) {
         if (isOfPackets()) {
             facts.packet(packets.get(element));
             return true;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.Cube;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
@@ -35,16 +35,16 @@ public final class Conjunct {
     private final List<RequiredWitness> demands = new ArrayList<>();
     private final boolean demanding;
 
-    public Conjunct(StateSpace space, ClaimHeader header, Limits limits) {
+    public Conjunct(StateSpace space, ClaimHeader header, InductionLimits limits) {
         this.space = space;
         this.header = header;
         axes = ImmutableList.copyOf(header.axes());
         demanding = header.type().witness().isPresent() || header.isAboutCrowds();
         checkSize(limits);
-        eachTuple(new int[axes.size()], 0, new FactsBuilder(space.slots()), this::judge);
+        eachTuple(new int[axes.size()], 0, new PartialStateBuilder(space.slots()), this::judge);
     }
 
-    private void checkSize(Limits limits) {
+    private void checkSize(InductionLimits limits) {
         double sets = header.crowds().stream().mapToDouble(this::setsOf).sum();
         double tuples = axes.stream().mapToDouble(ClaimAxis::size).reduce(sets, (a, b) -> a * b);
         if (tuples > limits.tuples()) {
@@ -76,11 +76,12 @@ public final class Conjunct {
 
     /// Receives each binding of a claim's variables and the partial state that it implies.
     private interface TupleVisitor {
-        void visit(int[] elements, Facts facts);
+        void visit(int[] elements, PartialState facts);
     }
 
     /// Every tuple in which no host has two states.
-    private void eachTuple(int[] elements, int axis, FactsBuilder sofar, TupleVisitor visitor) {
+    private void eachTuple(
+            int[] elements, int axis, PartialStateBuilder sofar, TupleVisitor visitor) {
         if (axis == elements.length) {
             visitor.visit(elements, sofar.build());
             return;
@@ -88,14 +89,14 @@ public final class Conjunct {
         var before = sofar.build();
         for (int e = 0; e < axes.get(axis).size(); e++) {
             elements[axis] = e;
-            var facts = new FactsBuilder(space.slots(), before);
+            var facts = new PartialStateBuilder(space.slots(), before);
             if (axes.get(axis).require(e, facts)) {
                 eachTuple(elements, axis + 1, facts, visitor);
             }
         }
     }
 
-    private void judge(int[] elements, Facts facts) {
+    private void judge(int[] elements, PartialState facts) {
         if (header.isAboutCrowds()) {
             header.crowds().forEach(crowds -> judge(elements, facts, crowds));
         } else if (demanding) {
@@ -106,7 +107,7 @@ public final class Conjunct {
     }
 
     /// Where it is false of some sets of packets, it demands one of those that are not there.
-    private void judge(int[] elements, Facts facts, List<PacketGroup> crowds) {
+    private void judge(int[] elements, PartialState facts, List<PacketGroup> crowds) {
         var packets = union(crowds);
         var parts = parts(elements);
         var sets = new BitSet();
@@ -120,7 +121,7 @@ public final class Conjunct {
             }
         }
         for (var cube : Cube.cover(packets, sets)) {
-            var when = new FactsBuilder(space.slots(), facts);
+            var when = new PartialStateBuilder(space.slots(), facts);
             cube.present().forEach(when::packet);
             var demand = new RequiredWitness(when.build(), cube.absent(), Map.of());
             if (facts.packets().stream().noneMatch(cube.absent()::contains)) {
@@ -163,7 +164,7 @@ public final class Conjunct {
         }
     }
 
-    private List<RequiredWitness> demandsOf(int[] elements, Facts facts) {
+    private List<RequiredWitness> demandsOf(int[] elements, PartialState facts) {
         var all = new ArrayList<RequiredWitness>();
         for (var claim : header.claims(parts(elements), List.of())) {
             all.add(demand((Witnessed<?>) claim, facts));
@@ -171,7 +172,7 @@ public final class Conjunct {
         return all;
     }
 
-    private RequiredWitness demand(Witnessed<?> claim, Facts facts) {
+    private RequiredWitness demand(Witnessed<?> claim, PartialState facts) {
         var packets = ImmutableIntArray.builder();
         var hosts = new LinkedHashMap<Integer, BitSet>();
         switch (header.type().witness().orElseThrow()) {
@@ -247,11 +248,11 @@ public final class Conjunct {
     }
 
     /// True when these facts alone make it false.
-    boolean contradicts(Facts facts) {
+    boolean contradicts(PartialState facts) {
         return !wrong.isEmpty() && contradicts(facts, new int[axes.size()], 0);
     }
 
-    private boolean contradicts(Facts facts, int[] elements, int at) {
+    private boolean contradicts(PartialState facts, int[] elements, int at) {
         if (at == elements.length) {
             return isWrong(elements);
         }
@@ -279,7 +280,7 @@ public final class Conjunct {
         wrong.stream()
                 .forEach(index -> {
                     int rest = index;
-                    var facts = new FactsBuilder(space.slots());
+                    var facts = new PartialStateBuilder(space.slots());
                     for (int axis = elements.length - 1; axis >= 0; axis--) {
                         elements[axis] = rest % axes.get(axis).size();
                         rest /= axes.get(axis).size();

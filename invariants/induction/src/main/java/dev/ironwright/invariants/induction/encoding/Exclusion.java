@@ -10,7 +10,7 @@ public record Exclusion(ImmutableIntArray packets, Map<Integer, BitSet> values) 
 
     public static final Exclusion NOTHING = new Exclusion(ImmutableIntArray.of(), Map.of());
 
-    public boolean allows(Facts facts) {
+    public boolean allows(PartialState facts) {
         for (int i = 0; i < facts.slots().length(); i++) {
             var excluded = values.get(facts.slots().get(i));
             if (excluded != null && excluded.get(facts.values().get(i))) {

@@ -13,7 +13,7 @@ public final class ForbiddenValues {
 
     private final Map<ImmutableIntArray, Set<ImmutableIntArray>> bySlots = new LinkedHashMap<>();
 
-    void add(Facts facts) {
+    void add(PartialState facts) {
         bySlots.computeIfAbsent(facts.slots(), _ -> new LinkedHashSet<>()).add(facts.values());
     }
 

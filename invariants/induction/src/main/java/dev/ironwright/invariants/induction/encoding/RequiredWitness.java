@@ -9,7 +9,8 @@ import java.util.Map;
 /// or host states.
 ///
 /// @param hosts the acceptable states, by host index
-public record RequiredWitness(Facts when, ImmutableIntArray packets, Map<Integer, BitSet> hosts) {
+public record RequiredWitness(
+        PartialState when, ImmutableIntArray packets, Map<Integer, BitSet> hosts) {
 
     public boolean isMetBy(int slot, int value) {
         var states = hosts.get(slot);

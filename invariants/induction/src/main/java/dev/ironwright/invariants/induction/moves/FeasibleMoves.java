@@ -4,7 +4,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.Assumptions;
 import dev.ironwright.invariants.induction.encoding.Conjunct;
-import dev.ironwright.invariants.induction.encoding.FactsBuilder;
+import dev.ironwright.invariants.induction.encoding.PartialStateBuilder;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ public final class FeasibleMoves {
 
     private boolean isPossible(Move move) {
         HangGuard.look();
-        var facts = new FactsBuilder(space.slots());
+        var facts = new PartialStateBuilder(space.slots());
         move.require(facts);
         return !conjunction.contradicts(facts.build());
     }

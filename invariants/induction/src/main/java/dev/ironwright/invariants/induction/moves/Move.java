@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.induction.domain.Cube;
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.FactsBuilder;
+import dev.ironwright.invariants.induction.encoding.PartialStateBuilder;
 
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public record Move(
     }
 
     /// Says what must be for the step to be possible.
-    public void require(FactsBuilder facts) {
+    public void require(PartialStateBuilder facts) {
         for (int i = 0; i < slots.length(); i++) {
             facts.slot(slots.get(i), before.get(i));
         }

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.induction.solver;
 
-import dev.ironwright.invariants.induction.encoding.Facts;
+import dev.ironwright.invariants.induction.encoding.PartialState;
 import dev.ironwright.invariants.induction.moves.Move;
 
 import java.util.Optional;
@@ -11,4 +11,4 @@ import java.util.Optional;
 /// @param move the step; empty if the state itself violates the claim
 /// @param before the partial state
 /// @param twice whether a second copy of the received packet must be in flight
-public record Case(Optional<Move> move, Facts before, boolean twice) {}
+public record Case(Optional<Move> move, PartialState before, boolean twice) {}

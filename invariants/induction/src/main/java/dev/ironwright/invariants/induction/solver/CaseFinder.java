@@ -6,8 +6,8 @@ import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.ClaimAxis;
 import dev.ironwright.invariants.induction.encoding.Conjunct;
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.Facts;
-import dev.ironwright.invariants.induction.encoding.FactsBuilder;
+import dev.ironwright.invariants.induction.encoding.PartialState;
+import dev.ironwright.invariants.induction.encoding.PartialStateBuilder;
 import dev.ironwright.invariants.induction.encoding.RequiredWitness;
 import dev.ironwright.invariants.induction.moves.Move;
 
@@ -67,8 +67,8 @@ public final class CaseFinder {
         }
     }
 
-    private FactsBuilder required(Move move) {
-        var facts = new FactsBuilder(space.slots());
+    private PartialStateBuilder required(Move move) {
+        var facts = new PartialStateBuilder(space.slots());
         move.require(facts);
         return facts;
     }
@@ -97,7 +97,7 @@ public final class CaseFinder {
         }
     }
 
-    private void extend(Tuple tuple, int at, FactsBuilder facts, Receiver to) {
+    private void extend(Tuple tuple, int at, PartialStateBuilder facts, Receiver to) {
         if (to.isDone()) {
             return;
         }
@@ -117,7 +117,7 @@ public final class CaseFinder {
         }
     }
 
-    private void extendByPacket(Tuple tuple, int at, FactsBuilder facts, Receiver to) {
+    private void extendByPacket(Tuple tuple, int at, PartialStateBuilder facts, Receiver to) {
         var axis = claim.axes().get(at);
         var move = tuple.move;
         for (int element = 0; element < axis.size(); element++) {
@@ -125,7 +125,7 @@ public final class CaseFinder {
             if (move.sent().contains(packet)) {
                 extend(tuple.and(at, element, true, false), at + 1, facts, to);
             } else if (!isGone(move, packet)) {
-                var more = new FactsBuilder(facts);
+                var more = new PartialStateBuilder(facts);
                 more.packet(packet);
                 boolean again = move.loses() && packet == move.received();
                 extend(tuple.and(at, element, false, again), at + 1, more, to);
@@ -138,7 +138,7 @@ public final class CaseFinder {
         return move.loses() && packet == move.received() && single.get(packet);
     }
 
-    private void extendBySlot(Tuple tuple, int at, FactsBuilder facts, Receiver to) {
+    private void extendBySlot(Tuple tuple, int at, PartialStateBuilder facts, Receiver to) {
         var axis = claim.axes().get(at);
         var move = tuple.move;
         for (int slot = 0; slot < space.slots(); slot++) {
@@ -151,7 +151,7 @@ public final class CaseFinder {
                 continue;
             }
             for (int value = 0; value < space.size(slot); value++) {
-                var more = new FactsBuilder(facts);
+                var more = new PartialStateBuilder(facts);
                 if (more.slot(slot, value)) {
                     extend(tuple.and(at, axis.of(slot, value), false, false), at + 1, more, to);
                 }
@@ -180,7 +180,7 @@ public final class CaseFinder {
         }
 
         /// True when the demand can be there after the move; adds what it then needs before.
-        private boolean isRaised(FactsBuilder facts) {
+        private boolean isRaised(PartialStateBuilder facts) {
             var when = demand.when();
             for (int i = 0; i < when.slots().length(); i++) {
                 int slot = when.slots().get(i);
@@ -246,7 +246,8 @@ public final class CaseFinder {
                                                 to.accept(
                                                         new Case(
                                                                 Optional.empty(),
-                                                                new Facts(slots, values, packets),
+                                                                new PartialState(
+                                                                        slots, values, packets),
                                                                 false),
                                                         Exclusion.NOTHING))));
     }

@@ -5,7 +5,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.encoding.Assumptions;
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.Facts;
+import dev.ironwright.invariants.induction.encoding.PartialState;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class CaseSearch implements CaseFinder.Receiver {
     private final Assumptions conjunction;
     private final Completer completer;
     private final TimeBudget budget;
-    private final Map<Key, Map<Facts, Case>> gathered = new LinkedHashMap<>();
+    private final Map<Key, Map<PartialState, Case>> gathered = new LinkedHashMap<>();
     private int waiting;
     private long cases;
     private long problems;

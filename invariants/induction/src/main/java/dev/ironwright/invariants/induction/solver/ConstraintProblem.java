@@ -4,7 +4,7 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.Facts;
+import dev.ironwright.invariants.induction.encoding.PartialState;
 import dev.ironwright.invariants.induction.encoding.RequiredWitness;
 
 import org.chocosolver.solver.Model;
@@ -38,7 +38,7 @@ final class ConstraintProblem {
     private final Model model = new Model();
     private final IntVar[] slots;
     private final Map<Integer, BoolVar> packets = new HashMap<>();
-    private final Map<Facts, BoolVar> equalities = new HashMap<>();
+    private final Map<PartialState, BoolVar> equalities = new HashMap<>();
     private final List<IntVar> chosen = new ArrayList<>();
     private boolean impossible;
 
@@ -137,7 +137,7 @@ final class ConstraintProblem {
 
     private BoolVar is(int slot, int value) {
         var fact =
-                new Facts(
+                new PartialState(
                         ImmutableIntArray.of(slot),
                         ImmutableIntArray.of(value),
                         ImmutableIntArray.of());
@@ -177,7 +177,7 @@ final class ConstraintProblem {
         return column;
     }
 
-    private int[] row(int place, Facts facts) {
+    private int[] row(int place, PartialState facts) {
         int[] row = new int[chosen.size()];
         Arrays.fill(row, -1);
         row[0] = place;

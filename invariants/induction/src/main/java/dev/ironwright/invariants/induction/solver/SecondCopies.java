@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.solver;
 
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.encoding.FactsBuilder;
+import dev.ironwright.invariants.induction.encoding.PartialStateBuilder;
 import dev.ironwright.invariants.induction.moves.Move;
 
 import java.util.List;
@@ -33,7 +33,7 @@ public record SecondCopies(StateSpace space, Class<?> message) {
         if (!sentTwice && packet == move.received()) {
             return; // The copy that was taken is replaced.
         }
-        var facts = new FactsBuilder(space.slots());
+        var facts = new PartialStateBuilder(space.slots());
         move.require(facts);
         if (!sentTwice) {
             facts.packet(packet);

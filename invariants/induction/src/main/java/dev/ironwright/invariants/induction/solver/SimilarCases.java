@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.solver;
 
 import dev.ironwright.invariants.induction.encoding.Exclusion;
-import dev.ironwright.invariants.induction.encoding.Facts;
+import dev.ironwright.invariants.induction.encoding.PartialState;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -11,12 +11,12 @@ import java.util.Set;
 ///
 /// @param found the partial state of the confirmed counterexample
 /// @param facts the collected partial states
-public record SimilarCases(Facts found, Exclusion without, Set<Facts> facts)
+public record SimilarCases(PartialState found, Exclusion without, Set<PartialState> facts)
         implements CaseFinder.Receiver {
 
     private static final int MOST = 1_000_000;
 
-    public SimilarCases(Facts found, Exclusion without) {
+    public SimilarCases(PartialState found, Exclusion without) {
         this(found, without, new HashSet<>());
     }
 

@@ -23,7 +23,7 @@ class HangGuardTest {
     private static final Mistake.Site HERE = Mistake.Site.of(HangGuardTest.class, "step");
 
     private static TimeBudget clock(Duration time) {
-        return new TimeBudget(Limits.DEFAULT.withTime(time), new Control());
+        return new TimeBudget(InductionLimits.DEFAULT.withTime(time), new Control());
     }
 
     private static void over(Duration patience, Runnable deciding) {

@@ -9,14 +9,14 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
-import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.DisabledActions;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Warnings;
-import dev.ironwright.invariants.report.WhyNot;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.invariants.report.document.Counterexamples;
@@ -98,7 +98,8 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
         }
         var blocked =
                 result.obstacles().stream()
-                        .flatMap(it -> WhyNot.lines(report.instance(), it.disabled()).stream())
+                        .flatMap(it ->
+                                DisabledActions.lines(report.instance(), it.disabled()).stream())
                         .distinct()
                         .limit(SUMMARY_OBSTACLES)
                         .toList();
@@ -129,7 +130,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                 claim.premises()
                         .forEach((part, times) ->
                                 out.text(
-                                        times == 0 ? Mood.CAUTION : Mood.NEUTRAL,
+                                        times == 0 ? Severity.CAUTION : Severity.NEUTRAL,
                                         1,
                                         "The premise of “%s” was true %s"
                                                 .formatted(part, count(times, "time"))));
@@ -176,7 +177,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
     private void liveness(ClaimResult claim, DocumentBuilder out) {
         var instance = result.report().instance();
         var details = new LivenessDetails(instance, claim, out);
-        if (claim.answer() instanceof BehaviourAnswer.Evaded(var tuple, var lasso)) {
+        if (claim.answer() instanceof LivenessVerdict.Evaded(var tuple, var lasso)) {
             out.code(Calls.of(instance).text(tuple));
             counterexamples(out).lasso(claim.claim(), lasso);
             details.position(lasso.trace());

@@ -4,13 +4,13 @@ import static dev.ironwright.invariants.report.Words.count;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.BehaviourAnswer;
 import dev.ironwright.invariants.liveness.ChainProgress;
 import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.HelpfulStepStatus;
 import dev.ironwright.invariants.liveness.LinkReport;
-import dev.ironwright.invariants.liveness.Waiting;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.Block;
@@ -25,17 +25,17 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
     public static String outcome(ClaimResult claim) {
         var outcome =
                 switch (claim.answer()) {
-                    case BehaviourAnswer.Holds() ->
+                    case LivenessVerdict.Holds() ->
                             "holds in every fair behaviour, for " + count(claim.tuples(), "tuple");
-                    case BehaviourAnswer.Evaded _ -> "does not hold";
-                    case BehaviourAnswer.Broken(var _, var link) ->
+                    case LivenessVerdict.Evaded _ -> "does not hold";
+                    case LivenessVerdict.Broken(var _, var link) ->
                             "%s, but its proof chain fails at link “%s”"
                                     .formatted(
                                             claim.truncations().isEmpty()
                                                     ? "holds"
                                                     : "has no counterexample within the bounds",
                                             link.name());
-                    case BehaviourAnswer.Undecided(var limit) ->
+                    case LivenessVerdict.Undecided(var limit) ->
                             limit == Verdict.Limit.CONSTRAINT
                                     ? "is inconclusive: no counterexample,"
                                             + " but behaviours are truncated by "
@@ -46,7 +46,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
     }
 
     /// Describes the step that a link waits for, its fairness, and why it is disabled.
-    public static String awaited(Waiting waiting) {
+    public static String awaited(HelpfulStepStatus waiting) {
         var by =
                 waiting.fairness()
                         .map(it -> ", by " + it)
@@ -71,7 +71,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
             int empty = chain.links().size() - links.size();
             if (empty > 0) {
                 out.text(
-                        Mood.NEUTRAL,
+                        Severity.NEUTRAL,
                         3,
                         "and " + count(empty, "link") + " with no reachable state");
             }
@@ -95,7 +95,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
         var by = link.fairness().map(it -> ", by " + it).orElse("");
         var timing = link.timing().map(it -> "; needs timing: " + it).orElse("");
         out.text(
-                link.sound() ? Mood.GOOD : Mood.BAD,
+                link.sound() ? Severity.GOOD : Severity.BAD,
                 3,
                 "%s: %s%s%s (%s)"
                         .formatted(
@@ -130,6 +130,6 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
                                                 it.at().name(),
                                                 awaited(it.at().waiting())))
                         .distinct()
-                        .forEach(text -> out.text(Mood.NEUTRAL, 4, text));
+                        .forEach(text -> out.text(Severity.NEUTRAL, 4, text));
     }
 }

@@ -7,10 +7,10 @@ import static java.util.stream.Collectors.joining;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.Growth;
-import dev.ironwright.invariants.advice.AdviceWords;
+import dev.ironwright.invariants.advice.AdviceText;
 import dev.ironwright.invariants.advice.SizeReport;
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.invariants.report.document.Document;
@@ -64,9 +64,9 @@ public record EstimateDocument(Estimation.Result result) {
         applied.passed()
                 .forEach(it ->
                         out.text("Skipped, because it requires editing the model: " + it.what()));
-        out.text(Mood.NEUTRAL, 0, "Applied: " + applied.advice().what());
-        out.text("before: " + AdviceWords.found(result.size().explored()));
-        out.text("after:  " + AdviceWords.found(applied.after()));
+        out.text(Severity.NEUTRAL, 0, "Applied: " + applied.advice().what());
+        out.text("before: " + AdviceText.found(result.size().explored()));
+        out.text("after:  " + AdviceText.found(applied.after()));
         out.text(
                 "To keep this reduction, "
                         + applied.advice()
@@ -82,8 +82,8 @@ public record EstimateDocument(Estimation.Result result) {
         out.heading("How to reduce the state space");
         int number = 1;
         for (var each : size.advice()) {
-            out.text("%d. %s: %s".formatted(number++, each.what(), AdviceWords.gain(each.gain())));
-            out.detail(AdviceWords.how(each));
+            out.text("%d. %s: %s".formatted(number++, each.what(), AdviceText.gain(each.gain())));
+            out.detail(AdviceText.how(each));
         }
         if (size.advice().isEmpty()) {
             out.text("No significant reduction was found.");

@@ -8,8 +8,8 @@ import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Monitors;
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.generator.Conformance;
@@ -84,7 +84,7 @@ final class ComparedSteps {
         if (!sampled.isEmpty()) {
             notes.add(
                     new Sentence(
-                            Mood.NEUTRAL,
+                            Severity.NEUTRAL,
                             "",
                             "%s with the servers' feature settings in each of: %s"
                                     .formatted(
@@ -111,7 +111,7 @@ final class ComparedSteps {
         var result = walk(within(open, settings), walks);
         notes.add(
                 new Sentence(
-                        Mood.NEUTRAL,
+                        Severity.NEUTRAL,
                         "",
                         "%s with the parameters of a running system · %s"
                                 .formatted(
@@ -141,7 +141,7 @@ final class ComparedSteps {
         if (!missing.isEmpty()) {
             all.add(
                     new Sentence(
-                            Mood.CAUTION,
+                            Severity.CAUTION,
                             "Never compared: ",
                             String.join(", ", missing)
                                     + ". Enable these actions with --set or a named"
@@ -161,7 +161,7 @@ final class ComparedSteps {
     }
 
     private void incomplete(String name, String reason) {
-        notes.add(new Sentence(Mood.CAUTION, "Not fully sampled: ", name + ": " + reason));
+        notes.add(new Sentence(Severity.CAUTION, "Not fully sampled: ", name + ": " + reason));
     }
 
     private WalkReport walk(Instance instance, int walks) {

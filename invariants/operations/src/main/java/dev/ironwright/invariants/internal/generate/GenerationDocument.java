@@ -5,8 +5,8 @@ import static dev.ironwright.invariants.report.Words.count;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.invariants.report.document.Document;
@@ -35,7 +35,7 @@ final class GenerationDocument {
     }
 
     void note(Sentence note) {
-        if (note.mood() == Mood.CAUTION) {
+        if (note.mood() == Severity.CAUTION) {
             warnings.add(note);
         } else {
             out.text(note.toString());
@@ -46,7 +46,7 @@ final class GenerationDocument {
             Conformance.Counts counts, int files, Path folder, List<String> differences) {
         if (!differences.isEmpty()) {
             out.text(
-                    Mood.CAUTION,
+                    Severity.CAUTION,
                     1,
                     "Not checked: the verdict does not cover these server settings:");
             differences.forEach(out::detail);
@@ -56,7 +56,7 @@ final class GenerationDocument {
             out.text("Edited files that were kept:");
             edited.paths().forEach(out::code);
         }
-        boolean violated = verdict.mood() == Mood.BAD;
+        boolean violated = verdict.mood() == Severity.BAD;
         var text =
                 "all %s, %s and %s agree with the model."
                         .formatted(
@@ -68,13 +68,15 @@ final class GenerationDocument {
         return result(
                 Status.WRITTEN,
                 new Sentence(
-                        violated ? Mood.CAUTION : verdict.mood(), "Code matches: ", text + remedy),
+                        violated ? Severity.CAUTION : verdict.mood(),
+                        "Code matches: ",
+                        text + remedy),
                 verdict);
     }
 
     GenerationResult different(Conformance.Different different) {
         for (var mismatch : different.first()) {
-            out.text(Mood.BAD, 1, "Step: " + mismatch.where());
+            out.text(Severity.BAD, 1, "Step: " + mismatch.where());
             out.detail("model:     " + mismatch.expected());
             out.detail((edited.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
         }

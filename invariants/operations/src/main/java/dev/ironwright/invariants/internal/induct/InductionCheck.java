@@ -5,7 +5,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionRequest;
-import dev.ironwright.invariants.induction.budget.Limits;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
@@ -37,7 +37,10 @@ public record InductionCheck(
     public InductionReport run(Control control, Consumer<String> progress) {
         var request =
                 new InductionRequest(
-                        invariants, properties, Limits.DEFAULT.withTime(plan.maxTime()), plan);
+                        invariants,
+                        properties,
+                        InductionLimits.DEFAULT.withTime(plan.maxTime()),
+                        plan);
         return Induction.decide(
                 instance,
                 request,

@@ -12,8 +12,8 @@ import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.Block;
@@ -89,9 +89,11 @@ public record InductionDocument(InductionReport result) {
 
     private static Block.Text status(boolean broken, boolean holds) {
         if (broken) {
-            return Block.Text.of(Mood.BAD, "BROKEN");
+            return Block.Text.of(Severity.BAD, "BROKEN");
         }
-        return holds ? Block.Text.of(Mood.GOOD, "holds") : Block.Text.of(Mood.CAUTION, "unknown");
+        return holds
+                ? Block.Text.of(Severity.GOOD, "holds")
+                : Block.Text.of(Severity.CAUTION, "unknown");
     }
 
     /// Returns whether an invariant holds in the initial states.
@@ -154,7 +156,7 @@ public record InductionDocument(InductionReport result) {
             each.failure()
                     .ifPresent(failure ->
                             out.text(
-                                    Mood.BAD,
+                                    Severity.BAD,
                                     1,
                                     each.invariant()
                                             + " is false initially: "
@@ -188,7 +190,8 @@ public record InductionDocument(InductionReport result) {
                         instance,
                         new TitledTrace(found.trace(), "not-inductive", title + from, detail)));
         found.tuple()
-                .ifPresent(it -> out.text(Mood.BAD, 1, "false: " + ModelWords.tuple(it, instance)));
+                .ifPresent(it ->
+                        out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(it, instance)));
         found.explanation().ifPresent(out::text);
         out.text("Relevant parts of the state:");
         found.pattern().forEach(part -> out.detail(relevant(part)));

@@ -7,8 +7,8 @@ import dev.ironwright.invariants.mutation.MutantOutcome;
 import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.Block;
@@ -34,7 +34,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
             return out.build(
                     List.of(
                             new VerdictSentence(original).all(),
-                            new Sentence(Mood.NEUTRAL, "", remedy)));
+                            new Sentence(Severity.NEUTRAL, "", remedy)));
         }
         if (!(original.verdict() instanceof Verdict.Holds)) {
             out.warn(
@@ -74,13 +74,13 @@ public record MutationDocument(MutationReport result, Sources sources) {
         var location = mutant.place().toString();
         var mood =
                 switch (trial.fate()) {
-                    case MutantOutcome.Survived _ -> Mood.BAD;
-                    case MutantOutcome.Stopped _ -> Mood.CAUTION;
-                    default -> trial.fate().killers().isEmpty() ? Mood.NEUTRAL : Mood.GOOD;
+                    case MutantOutcome.Survived _ -> Severity.BAD;
+                    case MutantOutcome.Stopped _ -> Severity.CAUTION;
+                    default -> trial.fate().killers().isEmpty() ? Severity.NEUTRAL : Severity.GOOD;
                 };
         return new Block.Text(
                 mood,
-                mood == Mood.NEUTRAL ? 2 : 1,
+                mood == Severity.NEUTRAL ? 2 : 1,
                 "#%d  %s  %s %s: %s"
                         .formatted(
                                 mutant.id(),
@@ -126,7 +126,9 @@ public record MutationDocument(MutationReport result, Sources sources) {
                     .forEach(line ->
                             out.add(
                                     new Block.Code(
-                                            line.startsWith("-") ? Mood.BAD : Mood.GOOD, 3, line)));
+                                            line.startsWith("-") ? Severity.BAD : Severity.GOOD,
+                                            3,
+                                            line)));
         }
     }
 
@@ -157,7 +159,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
                             .formatted(result.mutants() - result.trials().size());
         }
         boolean allKilled = result.killed().size() == result.counted() && !result.interrupted();
-        return new Sentence(allKilled ? Mood.GOOD : Mood.CAUTION, "Score: ", text + ".");
+        return new Sentence(allKilled ? Severity.GOOD : Severity.CAUTION, "Score: ", text + ".");
     }
 
     private String limit(Verdict.Limit limit) {

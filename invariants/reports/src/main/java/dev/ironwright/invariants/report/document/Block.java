@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.document;
 
 import dev.ironwright.invariants.Why;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
@@ -17,13 +17,13 @@ public sealed interface Block {
     /// A paragraph or table cell, which may be wrapped.
     ///
     /// @param depth the indentation level
-    record Text(Mood mood, int depth, String text) implements Block {
+    record Text(Severity mood, int depth, String text) implements Block {
 
         public static Text of(String text) {
-            return of(Mood.NEUTRAL, text);
+            return of(Severity.NEUTRAL, text);
         }
 
-        public static Text of(Mood mood, String text) {
+        public static Text of(Severity mood, String text) {
             return new Text(mood, 1, text);
         }
     }
@@ -32,7 +32,7 @@ public sealed interface Block {
     record Items(String label, List<String> items) implements Block {}
 
     /// Source code, a value or a command, which the terminal prints without wrapping.
-    record Code(Mood mood, int depth, String text) implements Block {}
+    record Code(Severity mood, int depth, String text) implements Block {}
 
     /// Rows of cells in aligned columns. The first row is the header.
     record Table(List<List<Text>> rows) implements Block {}

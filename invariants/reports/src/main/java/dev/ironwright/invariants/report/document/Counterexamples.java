@@ -8,10 +8,10 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.report.DisabledActions;
 import dev.ironwright.invariants.report.Event;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.WhyNot;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
@@ -58,7 +58,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
         switch (verdict) {
             case Verdict.Deadlock(var trace) -> {
                 out.heading("Why each action is disabled in the last state");
-                WhyNot.lines(instance, new Stepper(instance).disabled(trace.last()))
+                DisabledActions.lines(instance, new Stepper(instance).disabled(trace.last()))
                         .forEach(out::text);
             }
             case Verdict.Failed(var mistake, var _) ->
@@ -104,7 +104,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                         case CHANGES_NOTHING ->
                                 "enabled in state " + state + ", but changes nothing there";
                     };
-            out.text(Mood.GOOD, 1, duty.condition() + ": " + how);
+            out.text(Severity.GOOD, 1, duty.condition() + ": " + how);
         }
     }
 
@@ -126,7 +126,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                             .formatted(obstacle.goal()));
         } else {
             out.heading("Actions towards the goal that are disabled there");
-            WhyNot.lines(instance, obstacle.disabled()).forEach(out::text);
+            DisabledActions.lines(instance, obstacle.disabled()).forEach(out::text);
         }
         out.gap();
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.document;
 
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public record Document(List<Block> body, List<Sentence> warnings, List<Sentence>
         return with(
                 note.stream()
                         .flatMap(String::lines)
-                        .<Block>map(line -> new Block.Code(Mood.NEUTRAL, 1, line.strip()))
+                        .<Block>map(line -> new Block.Code(Severity.NEUTRAL, 1, line.strip()))
                         .toList());
     }
 }

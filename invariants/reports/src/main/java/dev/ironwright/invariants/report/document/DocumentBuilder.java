@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.document;
 
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +25,13 @@ public final class DocumentBuilder {
         add(Block.Text.of(text));
     }
 
-    public void text(Mood mood, int depth, String text) {
+    public void text(Severity mood, int depth, String text) {
         add(new Block.Text(mood, depth, text));
     }
 
     /// Adds a paragraph that is indented under the previous one.
     public void detail(String text) {
-        text(Mood.NEUTRAL, 2, text);
+        text(Severity.NEUTRAL, 2, text);
     }
 
     /// Adds a line of items, unless there are none.
@@ -42,7 +42,7 @@ public final class DocumentBuilder {
     }
 
     public void code(String text) {
-        add(new Block.Code(Mood.NEUTRAL, 2, text));
+        add(new Block.Code(Severity.NEUTRAL, 2, text));
     }
 
     public void table(List<String> header, List<List<Block.Text>> rows) {

@@ -8,8 +8,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.report.Calls;
+import dev.ironwright.invariants.report.DisabledActions;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.WhyNot;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
@@ -82,7 +82,7 @@ public record TitledTrace(
 
     /// Returns the trace that comes closest to an unreachable goal.
     public static TitledTrace of(Instance instance, GoalObstacle obstacle) {
-        var reasons = String.join("\n", WhyNot.lines(instance, obstacle.disabled()));
+        var reasons = String.join("\n", DisabledActions.lines(instance, obstacle.disabled()));
         return new TitledTrace(
                 obstacle.trace(), "unreached", "does not reach " + obstacle.goal(), reasons);
     }

@@ -13,7 +13,7 @@ import dev.ironwright.invariants.Why;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.Mood;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
@@ -78,7 +78,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
             case Why.ByParts(var parts) -> parts.forEach(this::part);
             case Why.WrongWitness(var chosen, var other) ->
                     out.text(
-                            Mood.BAD,
+                            Severity.BAD,
                             2,
                             "Wrong witness: the claim chose %s, but %s is a valid witness."
                                     .formatted(
@@ -86,7 +86,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                                             ValueText.of(other)));
             case Why.NoWitness(var chosen, var candidates) ->
                     out.text(
-                            Mood.BAD,
+                            Severity.BAD,
                             2,
                             "No witness: the claim chose %s, and a search of %s found no valid witness."
                                     .formatted(
@@ -98,8 +98,8 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
 
     private void part(Why.PartVerdict part) {
         switch (part.answer()) {
-            case FALSE -> out.text(Mood.BAD, 2, "false: " + part.name());
-            case TRUE -> out.text(Mood.GOOD, 2, "true: " + part.name());
+            case FALSE -> out.text(Severity.BAD, 2, "false: " + part.name());
+            case TRUE -> out.text(Severity.GOOD, 2, "true: " + part.name());
             case SAYS_NOTHING -> out.detail("vacuously true: " + part.name());
             case NOT_ASKED -> out.detail("not evaluated: " + part.name());
         }
@@ -110,7 +110,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
         var possible = history.possible().stream().map(ValueText::of).collect(joining(" or "));
         out.add(new Block.History(history));
         out.text(
-                Mood.BAD,
+                Severity.BAD,
                 2,
                 "No sequential order explains this history: client%d's %s returned %s, but %s."
                         .formatted(
@@ -148,7 +148,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                             Block.Text.of(String.valueOf(TraceTree.number(i))),
                             Block.Text.of(step),
                             i == states.size() - 1
-                                    ? Block.Text.of(Mood.BAD, "not allowed")
+                                    ? Block.Text.of(Severity.BAD, "not allowed")
                                     : Block.Text.of(mapped),
                             Block.Text.of(unchanged ? "" : fields(states.get(i)))));
         }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.text;
 
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 
 /// Applies ANSI colours to terminal text, or leaves the text plain if colours are disabled.
 public enum AnsiStyle {
@@ -35,7 +35,7 @@ public enum AnsiStyle {
     }
 
     /// Returns the text in green, yellow or red, or unchanged if the mood is neutral.
-    String coloured(Mood mood, String text) {
+    String coloured(Severity mood, String text) {
         return switch (mood) {
             case GOOD -> good(text);
             case CAUTION -> careful(text);

@@ -2,8 +2,8 @@ package dev.ironwright.invariants.report.text;
 
 import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 
-import dev.ironwright.invariants.report.Mood;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.Block;
 import dev.ironwright.invariants.report.document.Document;
@@ -54,15 +54,15 @@ public record DocumentText(AnsiStyle style) {
             case Block.Table(var rows) -> table(rows);
             case Block.Steps steps -> trace(steps);
             case Block.TraceLink(var depth, var text, var _) ->
-                    lines(new Block.Text(Mood.NEUTRAL, depth, text));
-            case Block.History(var history) -> HistoryText.lines(history);
+                    lines(new Block.Text(Severity.NEUTRAL, depth, text));
+            case Block.History(var history) -> TimelineText.lines(history);
             case Block.ModelError(var mistake, var sources) ->
                     new MistakeText(Optional.of(sources), style).lines(mistake);
             case Block.Gap() -> List.of("");
         };
     }
 
-    private String mark(Mood mood) {
+    private String mark(Severity mood) {
         return switch (mood) {
             case GOOD -> style.good("✓ ");
             case BAD -> style.bad("✗ ");

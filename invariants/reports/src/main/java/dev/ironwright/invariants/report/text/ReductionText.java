@@ -3,11 +3,11 @@ package dev.ironwright.invariants.report.text;
 import static dev.ironwright.invariants.report.Words.count;
 import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 
-import dev.ironwright.invariants.reduction.Breach;
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
 import dev.ironwright.invariants.reduction.Reduction.AtomicStep;
 import dev.ironwright.invariants.reduction.Reduction.Reduced;
+import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ public record ReductionText(AnsiStyle ink) {
     }
 
     /// Describes the events that violate a precondition of the reduction.
-    public List<String> lines(Breach breach) {
+    public List<String> lines(ReductionViolation breach) {
         var lines = new ArrayList<>(fold(ink.bad("Refused: ") + breach.rule().words() + ".", "  "));
         lines.addAll(
                 fold("%4d  ".formatted(breach.place() + 1), "", List.of(words(breach.first()))));

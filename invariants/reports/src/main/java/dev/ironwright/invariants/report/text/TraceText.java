@@ -5,11 +5,11 @@ import static dev.ironwright.invariants.report.text.LineWrapper.padded;
 
 import com.google.common.collect.LinkedHashMultimap;
 
-import dev.ironwright.invariants.report.Change;
 import dev.ironwright.invariants.report.Envelope;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.HostNames;
 import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.StateChange;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.ValueText;
@@ -64,7 +64,7 @@ public final class TraceText {
         for (var i = 0; i < story.later().size(); i++) {
             var moment = story.later().get(i);
             lines.addAll(step(TraceTree.number(i + 1), moment.event()));
-            lines.addAll(changes(Change.between(story.before(i), moment.after())));
+            lines.addAll(changes(StateChange.between(story.before(i), moment.after())));
             lines.addAll(behind.apply(i + 1));
         }
         return lines;
@@ -122,7 +122,7 @@ public final class TraceText {
         return lines;
     }
 
-    public List<String> changes(List<Change> changes) {
+    public List<String> changes(List<StateChange> changes) {
         if (changes.isEmpty()) {
             return List.of(INDENT + style.faint("nothing changes"));
         }
@@ -132,10 +132,11 @@ public final class TraceText {
         var added = new ArrayList<Tree>();
         for (var change : changes) {
             switch (change) {
-                case Change.Added(var _, var packet) when isOfNetwork(change) -> added.add(packet);
-                case Change.Removed(var _, var packet) when isOfNetwork(change) ->
+                case StateChange.Added(var _, var packet) when isOfNetwork(change) ->
+                        added.add(packet);
+                case StateChange.Removed(var _, var packet) when isOfNetwork(change) ->
                         removed.add(packet);
-                case Change.Added _, Change.Removed _, Change.Replaced _ -> {}
+                case StateChange.Added _, StateChange.Removed _, StateChange.Replaced _ -> {}
             }
         }
         Envelope.letters(removed).forEach(l -> lines.addAll(network(style.gone("- " + l))));
@@ -143,7 +144,7 @@ public final class TraceText {
         return lines;
     }
 
-    private static boolean isOfNetwork(Change change) {
+    private static boolean isOfNetwork(StateChange change) {
         return change.path().equals("network");
     }
 
@@ -151,14 +152,14 @@ public final class TraceText {
         return fold(INDENT + style.host("network") + ": ", "", List.of(text));
     }
 
-    private List<String> line(Change change) {
+    private List<String> line(StateChange change) {
         var head = INDENT + style.host(change.path()) + ": ";
         return switch (change) {
-            case Change.Replaced(var _, var before, var after) ->
+            case StateChange.Replaced(var _, var before, var after) ->
                     fold(head, " ", List.of(style.gone(shown(before)), "→ " + fresh(after)));
-            case Change.Added(var _, var element) ->
+            case StateChange.Added(var _, var element) ->
                     fold(head, "", List.of(style.fresh("+ " + shown(element))));
-            case Change.Removed(var _, var element) ->
+            case StateChange.Removed(var _, var element) ->
                     fold(head, "", List.of(style.gone("- " + shown(element))));
         };
     }

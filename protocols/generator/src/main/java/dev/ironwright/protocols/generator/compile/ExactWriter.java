@@ -66,7 +66,7 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     private final SourcePositions positions;
     private final CompilationUnitTree unit;
     private final Overflow overflow;
-    private final Repeatable repeatable;
+    private final PureExpressions repeatable;
     private final ExactCalls calls;
     private final ExactText.Names names;
     private final String text;
@@ -77,7 +77,7 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         this.positions = trees.getSourcePositions();
         this.unit = unit;
         this.overflow = new Overflow(trees);
-        this.repeatable = new Repeatable(trees);
+        this.repeatable = new PureExpressions(trees);
         this.calls = new ExactCalls(trees, names);
         this.names = names;
         this.text = text;

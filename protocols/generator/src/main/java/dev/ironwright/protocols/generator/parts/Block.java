@@ -24,7 +24,7 @@ record Block(String head, List<String> statements, String tail) {
 
     /// The outermost block of a line.
     static Optional<Block> of(String line) {
-        var depths = Depths.of(line);
+        var depths = BracketDepths.of(line);
         int open = depths.opening(line, 0);
         int close = open < 0 ? -1 : depths.closing(line, open);
         if (close < 0 || ARRAY.matcher(line.substring(0, open)).matches()) {
@@ -38,7 +38,7 @@ record Block(String head, List<String> statements, String tail) {
     }
 
     private static List<String> statements(String content) {
-        var depths = Depths.of(content);
+        var depths = BracketDepths.of(content);
         var statements = new ArrayList<String>();
         int start = 0;
         for (int i = 0; i < content.length(); i++) {

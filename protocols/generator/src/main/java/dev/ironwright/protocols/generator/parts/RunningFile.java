@@ -257,8 +257,8 @@ record RunningFile(
                 .toList();
     }
 
-    private Turns turns() {
-        return new Turns(layout, instance, types);
+    private ActionLoops turns() {
+        return new ActionLoops(layout, instance, types);
     }
 
     private ActionType type(ActionText action) {

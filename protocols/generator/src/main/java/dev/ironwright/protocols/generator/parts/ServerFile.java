@@ -340,7 +340,7 @@ record ServerFile(
                         "return new %s(hosts, new %s());"
                                 .formatted(runtime("NumberedSession"), "Wording"))
                 + "\n\n"
-                + new WordingText(layout, messages, types, clients)
+                + new ClientCodecText(layout, messages, types, clients)
                         .text(runtime("NumberedSession"));
     }
 

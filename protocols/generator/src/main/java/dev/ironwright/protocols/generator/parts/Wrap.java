@@ -41,7 +41,7 @@ final class Wrap {
     private static String broken(String text, int indent) {
         var parts = parts(text, WIDTH - indent - CONTINUED);
         if (parts.size() == 1) {
-            var items = Depths.of(text).after(text, ", ");
+            var items = BracketDepths.of(text).after(text, ", ");
             return " ".repeat(indent) + String.join("\n" + " ".repeat(indent), items);
         }
         var lines = new ArrayList<String>();
@@ -55,7 +55,7 @@ final class Wrap {
 
     /// The text in pieces, the first for its line and the others for one line each.
     private static List<String> parts(String text, int width) {
-        var shape = Depths.of(text);
+        var shape = BracketDepths.of(text);
         if (text.matches("(public )?((sealed|final|static) )*(interface|record|class|enum) .*")) {
             var header = shape.before(text, List.of(" extends ", " implements ", " permits "));
             if (header.size() > 1) {
@@ -82,7 +82,7 @@ final class Wrap {
     }
 
     /// `call(` and then the arguments, on one line when they fit.
-    private static List<String> arguments(String text, Depths shape, int width) {
+    private static List<String> arguments(String text, BracketDepths shape, int width) {
         int open = shape.lastOpening(text);
         if (open < 0) {
             return List.of(text);
@@ -94,7 +94,7 @@ final class Wrap {
         }
         var pieces = new ArrayList<String>();
         pieces.add(head);
-        pieces.addAll(Depths.of(rest).after(rest, ", "));
+        pieces.addAll(BracketDepths.of(rest).after(rest, ", "));
         return pieces;
     }
 }

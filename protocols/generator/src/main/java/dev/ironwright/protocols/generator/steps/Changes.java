@@ -48,7 +48,7 @@ final class Changes {
     }
 
     Change into(Expression next) {
-        var state = Shapes.bare(next);
+        var state = SyntaxPatterns.bare(next);
         if (isSelf(state)) {
             return Change.NONE;
         }
@@ -69,7 +69,9 @@ final class Changes {
     }
 
     private boolean isSelf(Expression state) {
-        return scope.inState() ? state instanceof ThisExpr : Shapes.isName(state, scope.self());
+        return scope.inState()
+                ? state instanceof ThisExpr
+                : SyntaxPatterns.isName(state, scope.self());
     }
 
     private static Change change(String line, List<String> fields) {
@@ -99,7 +101,7 @@ final class Changes {
     /// `new Acceptor(ballot, self.vote)`, where only what changes is assigned.
     private Optional<Change> assignments(ObjectCreationExpr creation) {
         var components = scope.role().state().components();
-        if (!Shapes.isType(creation.getType(), scope.role().state().name())
+        if (!SyntaxPatterns.isType(creation.getType(), scope.role().state().name())
                 || creation.getArguments().size() != components.size()) {
             return Optional.empty();
         }
@@ -146,7 +148,7 @@ final class Changes {
         if (call.getScope().isEmpty()) {
             return scope.inState() ? Optional.of(Change.NONE) : Optional.empty();
         }
-        var receiver = Shapes.bare(call.getScope().get());
+        var receiver = SyntaxPatterns.bare(call.getScope().get());
         if (isSelf(receiver)) {
             return Optional.of(Change.NONE);
         }

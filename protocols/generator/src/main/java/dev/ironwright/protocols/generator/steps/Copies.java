@@ -61,7 +61,7 @@ public record Copies(Map<String, String> by) {
                         && call.getNameAsString().equals("copyOf")
                         && call.getScope().filter(NameExpr.class::isInstance).isPresent()
                         && call.getArguments().size() == 1
-                        && Shapes.isName(call.getArgument(0), component.getNameAsString())
+                        && SyntaxPatterns.isName(call.getArgument(0), component.getNameAsString())
                 ? Optional.of(Map.of(component.getNameAsString(), call.getScope().get().toString()))
                 : Optional.empty();
     }

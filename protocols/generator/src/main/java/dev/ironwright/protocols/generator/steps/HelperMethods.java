@@ -32,7 +32,7 @@ final class HelperMethods {
     }
 
     Helper ofState(MethodDeclaration method) {
-        var gives = Shapes.isType(method.getType(), role.state().name());
+        var gives = SyntaxPatterns.isType(method.getType(), role.state().name());
         var name = helpers.methodName(method.getNameAsString(), method.getNameAsString() + "Now");
         var kind = gives ? Helper.Kind.CHANGES : Helper.Kind.ANSWERS;
         helpers.promise(method, promised(kind, name, List.of(), Set.of()));
@@ -60,7 +60,7 @@ final class HelperMethods {
     }
 
     Helper ofAction(MethodDeclaration method) {
-        if (Shapes.isType(method.getType(), role.state().name())) {
+        if (SyntaxPatterns.isType(method.getType(), role.state().name())) {
             throw new Unconvertible("a helper method of the action returns the next state");
         }
         var dropped = new ImplicitParameters(owner, role.state().name()).of(method);
@@ -104,7 +104,8 @@ final class HelperMethods {
     }
 
     static boolean isOutcome(MethodDeclaration method) {
-        return Stream.of("Outcome", "Move").anyMatch(n -> Shapes.isType(method.getType(), n));
+        return Stream.of("Outcome", "Move")
+                .anyMatch(n -> SyntaxPatterns.isType(method.getType(), n));
     }
 
     private Scope scope(MethodDeclaration method, Set<Integer> dropped) {
@@ -123,7 +124,7 @@ final class HelperMethods {
 
     private static Set<String> accessors(MethodDeclaration method) {
         var names = new HashSet<String>();
-        method.walk(node -> Shapes.ownMember(node).ifPresent(names::add));
+        method.walk(node -> SyntaxPatterns.ownMember(node).ifPresent(names::add));
         return names;
     }
 
@@ -131,7 +132,7 @@ final class HelperMethods {
             MethodDeclaration method, Set<Integer> dropped, String type) {
         return dropped.stream()
                 .map(method::getParameter)
-                .filter(parameter -> Shapes.isType(parameter.getType(), type))
+                .filter(parameter -> SyntaxPatterns.isType(parameter.getType(), type))
                 .map(Parameter::getNameAsString)
                 .findFirst();
     }
@@ -161,8 +162,8 @@ final class HelperMethods {
                                 helpers.boundsType(),
                                 method)
                         .given();
-        method.walk(
-                node -> Shapes.ownMember(node).filter(components::contains).ifPresent(given::add));
+        method.walk(node ->
+                SyntaxPatterns.ownMember(node).filter(components::contains).ifPresent(given::add));
         method.walk(
                 NameExpr.class,
                 name -> {
@@ -174,7 +175,7 @@ final class HelperMethods {
         method.walk(
                 MethodCallExpr.class,
                 call -> {
-                    if (Shapes.isOwn(call)) {
+                    if (SyntaxPatterns.isOwn(call)) {
                         owner.method(call.getNameAsString())
                                 .ifPresent(m -> collect(m, seen, given));
                     }

@@ -217,15 +217,16 @@ final class Helpers {
 
     /// The fields that a called method looks at.
     Set<String> reads(MethodCallExpr call, Scope scope) {
-        var ofSelf = call.getScope().filter(it -> Shapes.isName(it, scope.self())).isPresent();
-        if (ofSelf || scope.inState() && Shapes.isOwn(call) && isOfState(call)) {
+        var ofSelf =
+                call.getScope().filter(it -> SyntaxPatterns.isName(it, scope.self())).isPresent();
+        if (ofSelf || scope.inState() && SyntaxPatterns.isOwn(call) && isOfState(call)) {
             return role.state()
                     .method(call.getNameAsString())
                     .flatMap(this::stateHelper)
                     .map(Helper::reads)
                     .orElseGet(() -> Set.copyOf(role.fields()));
         }
-        return Shapes.isOwn(call)
+        return SyntaxPatterns.isOwn(call)
                 ? actionHelper(call, scope).map(Helper::reads).orElse(Set.of())
                 : Set.of();
     }
@@ -238,7 +239,7 @@ final class Helpers {
     }
 
     private Optional<Helper> actionHelper(MethodCallExpr call, Scope scope) {
-        return Shapes.isOwn(call) && role.actions().contains(scope.owner())
+        return SyntaxPatterns.isOwn(call) && role.actions().contains(scope.owner())
                 ? scope.owner()
                         .method(call.getNameAsString())
                         .flatMap(method -> actionHelper(method, scope.owner()))

@@ -53,6 +53,7 @@ public final class HostMembers {
                                 ClassOrInterfaceType.class,
                                 type -> type.getNameAsString().equals(state))
                         .isPresent()
-                || code.findFirst(NameExpr.class, name -> Shapes.isName(name, state)).isPresent();
+                || code.findFirst(NameExpr.class, name -> SyntaxPatterns.isName(name, state))
+                        .isPresent();
     }
 }

@@ -30,7 +30,7 @@ record ImplicitParameters(Declared action, String state) {
 
     private boolean isPassedOn(MethodDeclaration method, int place, Set<String> asking) {
         var type = method.getParameter(place).getType();
-        var isOwn = Shapes.isType(type, state) || Shapes.isType(type, "Local");
+        var isOwn = SyntaxPatterns.isType(type, state) || SyntaxPatterns.isType(type, "Local");
         if (!isOwn || isReferredTo(method)) {
             return false;
         }
@@ -38,7 +38,7 @@ record ImplicitParameters(Declared action, String state) {
             return true;
         }
         return action.node().findAll(MethodCallExpr.class).stream()
-                .filter(call -> Shapes.isOwn(call) && isCallOf(call, method))
+                .filter(call -> SyntaxPatterns.isOwn(call) && isCallOf(call, method))
                 .allMatch(call -> passesOn(call, place, type.toString(), asking));
     }
 
@@ -53,7 +53,7 @@ record ImplicitParameters(Declared action, String state) {
 
     private boolean passesOn(MethodCallExpr call, int place, String type, Set<String> asking) {
         return call.getArguments().size() > place
-                && Shapes.around(call, MethodDeclaration.class)
+                && SyntaxPatterns.around(call, MethodDeclaration.class)
                         .filter(caller -> passes(caller, call.getArgument(place), type, asking))
                         .isPresent();
     }

@@ -27,12 +27,12 @@ record Inlining(ModelSource model, Role role) {
 
     Optional<Inlined> of(Expression start) {
         var state =
-                Shapes.move(start)
+                SyntaxPatterns.move(start)
                         .filter(move -> move.sends().isEmpty())
-                        .map(move -> Shapes.bare(move.next()));
+                        .map(move -> SyntaxPatterns.bare(move.next()));
         return role.hasFields() && state.isPresent()
                 ? call(state.get()).filter(inlined -> !inlined.givesOutcome())
-                : call(Shapes.bare(start)).filter(Inlined::givesOutcome);
+                : call(SyntaxPatterns.bare(start)).filter(Inlined::givesOutcome);
     }
 
     private Optional<Inlined> call(Expression expression) {
@@ -42,14 +42,14 @@ record Inlining(ModelSource model, Role role) {
     private Optional<Inlined> of(MethodCallExpr call) {
         var ownScope =
                 call.getScope()
-                        .map(scope -> Shapes.isName(scope, model.protocol().name()))
+                        .map(scope -> SyntaxPatterns.isName(scope, model.protocol().name()))
                         .orElse(true);
         return model.protocol()
                 .method(call.getNameAsString())
                 .filter(_ -> ownScope)
                 .filter(method ->
                         HelperMethods.isOutcome(method)
-                                || Shapes.isType(method.getType(), role.state().name()))
+                                || SyntaxPatterns.isType(method.getType(), role.state().name()))
                 .filter(method -> method.getParameters().size() == call.getArguments().size())
                 .map(method -> new Inlined(method, arguments(method, call)))
                 .filter(inlined -> isFree(inlined, call));
@@ -72,7 +72,7 @@ record Inlining(ModelSource model, Role role) {
                         argument.walk(NameExpr.class, name -> spoken.add(name.getNameAsString())));
         inlined.arguments()
                 .forEach((parameter, argument) -> {
-                    if (Shapes.isName(argument, parameter.getNameAsString())) {
+                    if (SyntaxPatterns.isName(argument, parameter.getNameAsString())) {
                         spoken.remove(parameter.getNameAsString());
                     }
                 });

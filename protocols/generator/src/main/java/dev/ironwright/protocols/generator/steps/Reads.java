@@ -58,7 +58,10 @@ final class Reads {
     }
 
     private Set<String> atOnce(Node node) {
-        var member = scope.inState() ? Shapes.ownMember(node) : Shapes.memberOf(node, scope.self());
+        var member =
+                scope.inState()
+                        ? SyntaxPatterns.ownMember(node)
+                        : SyntaxPatterns.memberOf(node, scope.self());
         if (member.filter(scope::isField).isPresent()) {
             return Set.of(member.get());
         }
@@ -75,7 +78,7 @@ final class Reads {
         if (scope.inState() && scope.isField(text) && !scope.declared().contains(text)) {
             reads.add(text);
         }
-        if (Shapes.isName(name, scope.self()) && !isReceiver(name)) {
+        if (SyntaxPatterns.isName(name, scope.self()) && !isReceiver(name)) {
             reads.addAll(scope.role().fields());
         }
         return reads;

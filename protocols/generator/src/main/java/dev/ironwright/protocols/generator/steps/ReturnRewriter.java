@@ -86,7 +86,7 @@ final class ReturnRewriter implements Edits.Rule {
 
     /// The statements that do what the expression says and leave.
     List<String> leave(Expression result, Exit exit) {
-        var bare = Shapes.bare(result);
+        var bare = SyntaxPatterns.bare(result);
         return switch (bare) {
             case ConditionalExpr choice -> either(choice, exit);
             case SwitchExpr choice -> oneCase(choice, exit);
@@ -223,7 +223,7 @@ final class ReturnRewriter implements Edits.Rule {
     }
 
     private String caseBody(ExpressionStmt out) {
-        var value = ending.expression(Shapes.bare(out.getExpression()));
+        var value = ending.expression(SyntaxPatterns.bare(out.getExpression()));
         var entry = out.getParentNode().orElseThrow();
         if (value.isPresent()) {
             return Indent.hang(value.get() + ";", source.indent(out));

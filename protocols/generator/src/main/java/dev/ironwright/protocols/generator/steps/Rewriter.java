@@ -76,8 +76,8 @@ final class Rewriter implements Edits.Rule {
 
     /// `self.epoch`, `self.epoch()`, and what an action or a state says of its own components.
     private Optional<String> member(Expression expression) {
-        var ofSelf = Shapes.memberOf(expression, scope.self());
-        var own = Shapes.ownMember(expression);
+        var ofSelf = SyntaxPatterns.memberOf(expression, scope.self());
+        var own = SyntaxPatterns.ownMember(expression);
         var field = scope.inState() ? own : ofSelf;
         if (field.isPresent() && helpers.isPlainField(expression, field.get())) {
             return Optional.of(scope.field(field.get()));
@@ -95,24 +95,24 @@ final class Rewriter implements Edits.Rule {
 
     private Optional<String> name(NameExpr name) {
         var text = name.getNameAsString();
-        if (Shapes.isName(name, scope.self())) {
+        if (SyntaxPatterns.isName(name, scope.self())) {
             return Optional.of(helpers.snapshot(scope));
         }
-        if (Shapes.isName(name, scope.at())) {
+        if (SyntaxPatterns.isName(name, scope.at())) {
             return Optional.of(scope.field(scope.role().at()));
         }
-        return Shapes.isName(name, scope.bounds()) && !scope.declared().contains(text)
+        return SyntaxPatterns.isName(name, scope.bounds()) && !scope.declared().contains(text)
                 ? given(text)
                 : Optional.empty();
     }
 
     private Optional<String> call(MethodCallExpr call) {
-        var own = Shapes.isOwn(call);
-        if (call.getScope().filter(it -> Shapes.isName(it, scope.self())).isPresent()
+        var own = SyntaxPatterns.isOwn(call);
+        if (call.getScope().filter(it -> SyntaxPatterns.isName(it, scope.self())).isPresent()
                 || own && scope.inState()) {
             return helpers.ofState(call, this);
         }
-        if (own && Shapes.isAnswer(call)) {
+        if (own && SyntaxPatterns.isAnswer(call)) {
             return Optional.of(answer(call));
         }
         return own ? helpers.ofAction(call, this) : Optional.empty();

@@ -36,7 +36,7 @@ record Scope(
             Node method) {
         var bounds =
                 owner.components().stream()
-                        .filter(component -> Shapes.isType(component.getType(), boundsType))
+                        .filter(component -> SyntaxPatterns.isType(component.getType(), boundsType))
                         .map(Parameter::getNameAsString)
                         .findFirst();
         var given = new HashSet<>(owner.componentNames());

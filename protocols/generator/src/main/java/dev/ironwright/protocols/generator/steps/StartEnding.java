@@ -55,11 +55,11 @@ final class StartEnding implements ReturnRewriter.Ending {
 
     @Override
     public List<String> statements(Expression result, Exit exit, ReturnRewriter tails) {
-        var move = Shapes.move(result);
+        var move = SyntaxPatterns.move(result);
         if (move.isPresent()) {
             return state(move.get().next(), move.get().sends(), exit);
         }
-        if (Shapes.isAnswer(result, "oneOf")
+        if (SyntaxPatterns.isAnswer(result, "oneOf")
                 && ((MethodCallExpr) result).getArguments().size() == 2) {
             return oneOfTwo((MethodCallExpr) result, exit, tails);
         }
@@ -83,8 +83,8 @@ final class StartEnding implements ReturnRewriter.Ending {
     }
 
     /// Statements that give back a host in this state.
-    private List<String> state(Expression next, List<Shapes.Send> sends, Exit exit) {
-        var state = Shapes.bare(next);
+    private List<String> state(Expression next, List<SyntaxPatterns.Send> sends, Exit exit) {
+        var state = SyntaxPatterns.bare(next);
         return switch (state) {
             case ConditionalExpr either -> either(either, sends, exit);
             case NameExpr name when initializer(name).isPresent() ->
@@ -95,7 +95,8 @@ final class StartEnding implements ReturnRewriter.Ending {
         };
     }
 
-    private List<String> either(ConditionalExpr either, List<Shapes.Send> sends, Exit exit) {
+    private List<String> either(
+            ConditionalExpr either, List<SyntaxPatterns.Send> sends, Exit exit) {
         var lines = new ArrayList<String>();
         var then = Indent.braced(state(either.getThenExpr(), sends, exit));
         lines.add("if (%s) %s".formatted(rewriter.text(either.getCondition()), then));
@@ -116,7 +117,7 @@ final class StartEnding implements ReturnRewriter.Ending {
     }
 
     private boolean isOfSetup(Node node) {
-        return Shapes.around(node, BlockStmt.class)
+        return SyntaxPatterns.around(node, BlockStmt.class)
                 .filter(block ->
                         setup.getBody().filter(body -> Nodes.same(body, block)).isPresent())
                 .isPresent();
@@ -125,7 +126,7 @@ final class StartEnding implements ReturnRewriter.Ending {
     private boolean isState(ObjectCreationExpr creation) {
         var state = rewriter.scope().role().state();
         return rewriter.scope().role().hasFields()
-                && Shapes.isType(creation.getType(), state.name())
+                && SyntaxPatterns.isType(creation.getType(), state.name())
                 && creation.getArguments().size() == state.components().size()
                 && Copies.of(state).isPresent();
     }
@@ -137,7 +138,7 @@ final class StartEnding implements ReturnRewriter.Ending {
         return rewriter.text(state);
     }
 
-    private List<String> host(String state, List<Shapes.Send> sends, Exit exit) {
+    private List<String> host(String state, List<SyntaxPatterns.Send> sends, Exit exit) {
         var role = rewriter.scope().role();
         var made =
                 "new %s(%s)"

@@ -208,7 +208,7 @@ final class Starts {
                 .filter(call -> call.getArguments().size() == 3)
                 .filter(call ->
                         call.getArgument(0) instanceof ClassExpr literal
-                                && Shapes.isType(literal.getType(), role.state().name()))
+                                && SyntaxPatterns.isType(literal.getType(), role.state().name()))
                 .findFirst()
                 .flatMap(call -> start(call.getArgument(2)))
                 .orElseThrow(this::unread);

@@ -21,7 +21,7 @@ final class StateVariableInliner {
 
     /// What such a variable stands for.
     static Optional<Expression> value(NameExpr use) {
-        return Shapes.around(use, ReturnStmt.class)
+        return SyntaxPatterns.around(use, ReturnStmt.class)
                 .filter(out -> isPassedBy(out, use))
                 .flatMap(StateVariableInliner::before)
                 .flatMap(StateVariableInliner::variable)
@@ -36,16 +36,16 @@ final class StateVariableInliner {
                 && after(statement)
                         .filter(ReturnStmt.class::isInstance)
                         .flatMap(out -> ((ReturnStmt) out).getExpression())
-                        .flatMap(Shapes::move)
-                        .map(move -> Shapes.bare(move.next()))
+                        .flatMap(SyntaxPatterns::move)
+                        .map(move -> SyntaxPatterns.bare(move.next()))
                         .filter(next -> next instanceof NameExpr use && value(use).isPresent())
                         .isPresent();
     }
 
     private static boolean isPassedBy(ReturnStmt out, NameExpr use) {
         return out.getExpression()
-                .flatMap(Shapes::move)
-                .filter(move -> Nodes.same(Shapes.bare(move.next()), use))
+                .flatMap(SyntaxPatterns::move)
+                .filter(move -> Nodes.same(SyntaxPatterns.bare(move.next()), use))
                 .isPresent();
     }
 
@@ -63,7 +63,7 @@ final class StateVariableInliner {
     }
 
     private static boolean isSpokenOfOnce(NameExpr use) {
-        return Shapes.around(use, MethodDeclaration.class)
+        return SyntaxPatterns.around(use, MethodDeclaration.class)
                 .filter(method ->
                         method.findAll(NameExpr.class, name -> name.equals(use)).size() == 1)
                 .isPresent();

@@ -30,11 +30,11 @@ final class StepEnding implements ReturnRewriter.Ending {
     @Override
     public Optional<String> expression(Expression result) {
         if (result instanceof MethodCallExpr call) {
-            if (Shapes.isAnswer(result, "skip")) {
+            if (SyntaxPatterns.isAnswer(result, "skip")) {
                 return Optional.of(
                         step("skipped(" + rewriter.arguments(call.getArguments()) + ")"));
             }
-            if (Shapes.isAnswer(result, "stay")) {
+            if (SyntaxPatterns.isAnswer(result, "stay")) {
                 return Optional.of(step("taken()"));
             }
             return rewriter.helpers().answering(call, rewriter, choice);
@@ -48,11 +48,11 @@ final class StepEnding implements ReturnRewriter.Ending {
         if (simple.isPresent()) {
             return exit.with(simple.get());
         }
-        var move = Shapes.move(result);
+        var move = SyntaxPatterns.move(result);
         if (move.isPresent()) {
             return taking(move.get(), exit);
         }
-        return Shapes.isAnswer(result, "oneOf")
+        return SyntaxPatterns.isAnswer(result, "oneOf")
                         && ((MethodCallExpr) result).getArguments().size() == 2
                 ? oneOfTwo((MethodCallExpr) result, exit, tails)
                 : performing(result, exit);
@@ -63,7 +63,7 @@ final class StepEnding implements ReturnRewriter.Ending {
         return rewriter.scope().role().hasFields() && StateVariableInliner.isDeclaration(variable);
     }
 
-    private List<String> taking(Shapes.Move move, Exit exit) {
+    private List<String> taking(SyntaxPatterns.Move move, Exit exit) {
         var change = changes.into(move.next());
         var sent = new HashSet<String>();
         var sends = new ArrayList<String>();
@@ -85,7 +85,7 @@ final class StepEnding implements ReturnRewriter.Ending {
         return rewriter.helpers().types().runtime("Step") + "." + call;
     }
 
-    private String statement(Shapes.Send send) {
+    private String statement(SyntaxPatterns.Send send) {
         rewriter.helpers().emitted().sends = true;
         var scope = rewriter.scope();
         return "%s.%s(%s);"

@@ -119,7 +119,7 @@ public final class TypeNames implements Edits.Rule {
 
     /// True for `bounds.length` where `bounds` is a component, and so no array.
     private static boolean isOfComponent(FieldAccessExpr access) {
-        return Shapes.around(access, RecordDeclaration.class).stream()
+        return SyntaxPatterns.around(access, RecordDeclaration.class).stream()
                 .flatMap(record -> record.getParameters().stream())
                 .anyMatch(component ->
                         component.getNameAsString().equals(access.getScope().toString()));
@@ -188,7 +188,7 @@ public final class TypeNames implements Edits.Rule {
         var isHidden = roles.stream().anyMatch(role -> role.hasMethod(name));
         var isShared = model.methods().stream().anyMatch(m -> m.getNameAsString().equals(name));
         var isOwn =
-                Shapes.around(call, TypeDeclaration.class)
+                SyntaxPatterns.around(call, TypeDeclaration.class)
                         .filter(type -> !model.isHome(type))
                         .filter(type -> !type.getMethodsByName(name).isEmpty())
                         .isPresent();
@@ -206,7 +206,7 @@ public final class TypeNames implements Edits.Rule {
 
     /// True when a type of that name is declared nearer than in the protocol class.
     private boolean isHidden(Node node, String type) {
-        var around = Shapes.around(node, TypeDeclaration.class).orElse(null);
+        var around = SyntaxPatterns.around(node, TypeDeclaration.class).orElse(null);
         if (around == null || model.isHome(around)) {
             return false;
         }

@@ -57,7 +57,7 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
         var types = helpers.types();
         var parameters = new ArrayList<String>();
         for (var component : action.components()) {
-            if (!Shapes.isType(component.getType(), helpers.boundsType())) {
+            if (!SyntaxPatterns.isType(component.getType(), helpers.boundsType())) {
                 parameters.add(Edits.apply(action.text(), component, types));
             }
         }
@@ -81,7 +81,7 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
     private List<String> components() {
         return action.components().stream()
                 .map(component ->
-                        Shapes.isType(component.getType(), helpers.boundsType())
+                        SyntaxPatterns.isType(component.getType(), helpers.boundsType())
                                 ? helpers.role().bounds()
                                 : component.getNameAsString())
                 .toList();

@@ -1,0 +1,75 @@
+package dev.ironwright.explorer.internal.algorithm;
+
+import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.explorer.search.MemoryLimit;
+import dev.ironwright.explorer.search.SearchContext;
+
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/// Enforces cancellation and the depth, state, time and memory limits of a search, and records
+/// which limit was reached.
+final class SearchLimits {
+
+    private final SearchContext context;
+    private final LongSupplier distinct;
+    private final LongSupplier offHeapBytes;
+    private final MemoryLimit memory;
+    private final long began = System.nanoTime();
+    private volatile Optional<Limit> reached = Optional.empty();
+
+    /// @param distinct supplies the number of states found
+    /// @param offHeapBytes supplies the off-heap memory in use, in bytes
+    SearchLimits(SearchContext context, LongSupplier distinct, LongSupplier offHeapBytes) {
+        this.context = context;
+        this.distinct = distinct;
+        this.offHeapBytes = offHeapBytes;
+        memory = new MemoryLimit(context.plan().storage().memory());
+    }
+
+    /// Returns the limit that stopped the search, if any.
+    Optional<Limit> reached() {
+        return reached;
+    }
+
+    void reach(Limit limit) {
+        reached = Optional.of(limit);
+    }
+
+    /// Clears a limit that did not prevent the current level from being completed.
+    void clear() {
+        reached = Optional.empty();
+    }
+
+    /// Returns true if a limit prevents the level at this depth from being expanded.
+    boolean stopBefore(int depth) {
+        if (depth >= context.plan().maxDepth()) {
+            reach(Limit.DEPTH);
+        } else {
+            check();
+        }
+        return reached.isPresent();
+    }
+
+    /// Records the first limit that is exceeded.
+    void check() {
+        if (reached.isEmpty()) {
+            exceeded().ifPresent(this::reach);
+        }
+    }
+
+    private Optional<Limit> exceeded() {
+        if (context.control().stopped()) {
+            return Optional.of(Limit.CANCELLED);
+        }
+        if (distinct.getAsLong() >= context.plan().maxStates()) {
+            return Optional.of(Limit.STATES);
+        }
+        if (System.nanoTime() - began > context.plan().maxTime().toNanos()) {
+            return Optional.of(Limit.TIME);
+        }
+        return memory.exceeded(offHeapBytes.getAsLong())
+                ? Optional.of(Limit.MEMORY)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.ironwright.explorer.search;
+
+import dev.ironwright.explorer.partialorder.TransitionSelector;
+import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.store.Chunk;
+import dev.ironwright.explorer.store.PackedLayout;
+import dev.ironwright.explorer.store.VisitedSet;
+import dev.ironwright.explorer.tables.Tables;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// A search worker that applies partial-order reduction. Pruned transitions are still counted
+/// and checked against step invariants.
+public final class PartialOrderWorker extends Worker {
+
+    private final TransitionSelector chooser;
+    private boolean prunes;
+
+    public PartialOrderWorker(
+            TransitionSelector chooser,
+            Tables tables,
+            Monitor monitor,
+            VisitedSet visited,
+            Findings findings,
+            boolean deadlock) {
+        super(tables, monitor, visited, findings, deadlock);
+        this.chooser = chooser;
+        assumeUncheckedParents();
+    }
+
+    @Override
+    public PackedLayout expand(
+            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
+        chooser.refresh();
+        return super.expand(level, writer, proceed);
+    }
+
+    @Override
+    protected void beforeExpansion(int[] state) {
+        prunes = chooser.choose(state);
+    }
+
+    @Override
+    protected long successor(int parent, Bundle rows, int move, long fingerprint) {
+        var row = rows.rowAt(move);
+        int transition = rows.transition(move);
+        return prunes && !chooser.takes(row, transition)
+                ? fingerprint
+                : fingerprint + chooser.change(parents[parent], row, transition);
+    }
+
+    /// Stores an empty sleep set, because sleep sets assume that no other transitions are
+    /// pruned.
+    @Override
+    protected long store(int candidate) {
+        var _ = chooser.settle(next);
+        return add(candidate, 0, next.state());
+    }
+}

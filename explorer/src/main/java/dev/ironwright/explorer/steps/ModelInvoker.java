@@ -1,0 +1,225 @@
+package dev.ironwright.explorer.steps;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Labels;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.StepRunner;
+import dev.ironwright.protocols.model.UsualCause;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Invokes model code, one call at a time, and converts exceptions and timeouts into model
+/// errors ([Mistake]).
+public final class ModelInvoker {
+
+    private final Class<?> model;
+    private final Labels labels;
+    private final StepRunner runner;
+    private final StepTimer timer = new StepTimer();
+    private volatile @Nullable Running running;
+
+    /// The call into model code that is in progress, recorded so that a timeout can report its
+    /// location.
+    private record Running(Thread thread, Supplier<Mistake.Site> site, String what) {}
+
+    public ModelInvoker(Instance instance) {
+        model = instance.model().type();
+        labels = new Labels(instance.bounds().getClass());
+        runner = new StepRunner(instance);
+    }
+
+    /// Asks an action what happens.
+    ///
+    /// @throws MistakeException when the step throws or gives nothing
+    public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
+        Supplier<Mistake.Site> site = () -> site(action, state, at);
+        return run(
+                new Running(Thread.currentThread(), site, "a step did not return"),
+                () ->
+                        Objects.requireNonNull(
+                                StepRunner.answer(action, state, read, at),
+                                "the step returned null"),
+                thrown -> threw(action, site.get(), thrown));
+    }
+
+    private <T> T run(Running now, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+        running = now;
+        try {
+            return code.get();
+        } catch (MistakeException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            throw new MistakeException(mistaken.apply(e), e);
+        } finally {
+            running = null;
+        }
+    }
+
+    /// What the search takes of an answer.
+    public Outcome<?> taken(
+            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
+        return run(
+                new Running(
+                        Thread.currentThread(),
+                        () -> site(action, state, at),
+                        "a step constraint did not return"),
+                () -> runner.taken(action, state, read, at, answer),
+                thrown -> threw(action, site(action, state, at), thrown));
+    }
+
+    /// Runs code of the model that is no step, under the same watch.
+    ///
+    /// @param mistaken the mistake that it is to have thrown this
+    public <T> T ask(
+            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+        return run(
+                new Running(
+                        Thread.currentThread(),
+                        () -> Mistake.Site.of(type, method),
+                        "code in %s did not return".formatted(type.getSimpleName())),
+                code,
+                mistaken);
+    }
+
+    /// True when the ghost variables look at a step.
+    public boolean sees(Ghost<?> ghost, Step.Taken step) {
+        return observe(ghost, "sees", step, () -> ghost.sees(asSeen(step)));
+    }
+
+    /// What the ghost variables make of a step.
+    public Object observe(Ghost<?> ghost, Step.Taken step) {
+        return observe(
+                ghost,
+                "after",
+                step,
+                () -> Objects.requireNonNull(ghost.after(asSeen(step)), "`after` returned null"));
+    }
+
+    private static Ghost.HostStep asSeen(Step.Taken step) {
+        return new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
+    }
+
+    private <T> T observe(Ghost<?> ghost, String method, Step.Taken step, Supplier<T> code) {
+        return ask(
+                ghost.getClass(),
+                method,
+                code,
+                thrown ->
+                        new Mistake(
+                                Mistake.Kind.CLAIM_THREW,
+                                Mistake.Site.of(ghost.getClass(), method),
+                                "the ghost variables threw %s on the step %s%s"
+                                        .formatted(
+                                                thrown.getClass().getSimpleName(),
+                                                labels.of(step.action()),
+                                                StepMistakes.detail(thrown)),
+                                UsualCause.of(
+                                        thrown,
+                                        "Return `this` for steps that the ghost"
+                                                + " variables do not track.")));
+    }
+
+    private Mistake threw(Action<?> action, Mistake.Site at, Throwable thrown) {
+        int line = 0;
+        var type = at.type();
+        for (var frame : thrown.getStackTrace()) {
+            if (frame.getClassName().startsWith(model.getName())) {
+                line = frame.getLineNumber();
+                type = frame.getClassName();
+                break;
+            }
+        }
+        var usual =
+                thrown instanceof StackOverflowError
+                        ? "Check for infinite recursion."
+                        : UsualCause.of(
+                                thrown,
+                                "A guard may be missing. Return skip(\"…\") in states"
+                                        + " where the action does not apply.");
+        return new Mistake(
+                Mistake.Kind.STEP_THREW,
+                new Mistake.Site(type, at.member(), line, at.action(), at.state()),
+                "a step threw %s in the action %s%s"
+                        .formatted(
+                                thrown.getClass().getSimpleName(),
+                                labels.of(action),
+                                StepMistakes.detail(thrown)),
+                usual);
+    }
+
+    /// The mistake in code of the model that is neither a step nor a claim, such as `equals`; empty
+    /// when the model had no part in it.
+    public Optional<Mistake> stray(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .flatMap(each -> Arrays.stream(each.getStackTrace()))
+                .filter(frame -> packageOf(frame).equals(model.getPackageName()))
+                .findFirst()
+                .map(frame -> stray(thrown, frame));
+    }
+
+    private static String packageOf(StackTraceElement frame) {
+        var name = frame.getClassName();
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
+    private static Mistake stray(Throwable thrown, StackTraceElement frame) {
+        return new Mistake(
+                Mistake.Kind.STEP_THREW,
+                new Mistake.Site(
+                        frame.getClassName(),
+                        frame.getMethodName(),
+                        frame.getLineNumber(),
+                        Optional.empty(),
+                        Optional.empty()),
+                "a state or message threw %s in its method %s%s"
+                        .formatted(
+                                thrown.getClass().getSimpleName(),
+                                frame.getMethodName(),
+                                StepMistakes.detail(thrown)),
+                UsualCause.of(
+                        thrown, "Make the method handle every value that the model can reach."));
+    }
+
+    private Mistake.Site site(Action<?> action, Object state, Local at) {
+        var actor = ActionType.isOfNoHost(action.getClass()) ? "shared" : at.self().toString();
+        return site(action, state, actor);
+    }
+
+    /// The site of a mistake in a step of this action.
+    public Mistake.Site site(Action<?> action, Object state, String host) {
+        return new Mistake.Site(
+                action.getClass().getName(),
+                "step",
+                0,
+                Optional.of(labels.of(action)),
+                Optional.of(host + " = " + state));
+    }
+
+    /// The step that has been running for longer than this, as a mistake.
+    public Optional<Mistake> hanging(long nanos) {
+        var now = running;
+        if (now == null || !timer.endsWith(now, now.thread, nanos)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Mistake(
+                        Mistake.Kind.STEP_HANGS,
+                        now.site.get(),
+                        "%s within %d s".formatted(now.what, nanos / 1_000_000_000),
+                        "Check for an infinite loop or a blocking call."));
+    }
+}

@@ -1,0 +1,172 @@
+package dev.ironwright.explorer.reference;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.reference.Steps.Next;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Environment.Budget;
+import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.Faults.Partition;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The reference semantics of faults and clocks within their budgets. Drops on lossy networks
+/// are handled separately.
+record FaultSteps(Instance instance) {
+
+    List<Next> after(State state) {
+        var all = new ArrayList<Next>();
+        var faults = instance.setup().faults();
+        faults.crashes().forEach(each -> all.addAll(crashes(each, state)));
+        state.environment().down().forEach(host -> all.add(restart(host, state)));
+        packets(state, all);
+        broken(state, all);
+        partitions(state, all);
+        faults.clocks().ifPresent(clocks -> ticks(clocks, state, all));
+        return all;
+    }
+
+    private <H> List<Next> crashes(Faults.Crashes<H> crashes, State state) {
+        var now = state.environment();
+        var all = new ArrayList<Next>();
+        for (int i = 0; i < state.hosts().size(); i++) {
+            var host = state.hosts().get(i).id();
+            int left = now.left().crashes().getOrDefault(host.role(), 0);
+            if (crashes.state().isInstance(state.host(i)) && now.isUp(host) && left > 0) {
+                var budget = new HashMap<>(now.left().crashes());
+                budget.put(host.role(), left - 1);
+                var down = new HashSet<>(now.down());
+                down.add(host);
+                var before = crashes.state().cast(state.host(i));
+                var spent = with(now.left(), budget, 0, 0, 0);
+                var next = new Environment(spent, down, now.groups(), now.clocks());
+                for (var survivor : crashes.outcomes(before)) {
+                    all.add(new Next(new Step.Crash(host), state.with(i, survivor).with(next)));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static Budget with(
+            Budget left, Map<String, Integer> crashes, int drops, int duplicates, int partitions) {
+        return new Budget(
+                crashes,
+                left.drops() - drops,
+                left.duplicates() - duplicates,
+                left.partitions() - partitions);
+    }
+
+    private static Budget less(Budget left, int drops, int duplicates, int partitions) {
+        return with(left, left.crashes(), drops, duplicates, partitions);
+    }
+
+    private static Next restart(HostId host, State state) {
+        var now = state.environment();
+        var down = new HashSet<>(now.down());
+        down.remove(host);
+        var next = new Environment(now.left(), down, now.groups(), now.clocks());
+        return new Next(new Step.Restart(host), state.with(next));
+    }
+
+    private void packets(State state, List<Next> all) {
+        var now = state.environment();
+        if (now.left().drops() > 0 && !instance.setup().network().loses()) {
+            var next = left(now, less(now.left(), 1, 0, 0));
+            state.wire().losses().stream()
+                    .filter(loss -> connected(loss, now))
+                    .forEach(l -> all.add(new Next(l.drop(), state.with(l.rest()).with(next))));
+        }
+        if (now.left().duplicates() > 0) {
+            var next = left(now, less(now.left(), 0, 1, 0));
+            state.wire()
+                    .gains()
+                    .forEach(g -> all.add(new Next(g.duplicate(), state.with(g.all()).with(next))));
+        }
+    }
+
+    /// What is under way across a partition may be lost for nothing.
+    private void broken(State state, List<Next> all) {
+        if (!instance.setup().network().loses()) {
+            state.wire().losses().stream()
+                    .filter(loss -> !connected(loss, state.environment()))
+                    .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
+        }
+    }
+
+    private static boolean connected(Wire.Loss loss, Environment now) {
+        var packet = loss.drop().packet();
+        return now.connects(packet.source(), packet.destination());
+    }
+
+    private static Environment left(Environment now, Budget left) {
+        return new Environment(left, now.down(), now.groups(), now.clocks());
+    }
+
+    private void partitions(State state, List<Next> all) {
+        var now = state.environment();
+        if (!now.groups().isEmpty()) {
+            var healed = new Environment(now.left(), now.down(), Set.of(), now.clocks());
+            all.add(new Next(new Step.Heal(), state.with(healed)));
+        } else if (now.left().partitions() > 0) {
+            var kinds = instance.setup().faults().kinds();
+            for (var groups : splits(instance.hosts(), kinds)) {
+                var spent = less(now.left(), 0, 0, 1);
+                var next = new Environment(spent, now.down(), groups, now.clocks());
+                all.add(new Next(new Step.Partition(groups), state.with(next)));
+            }
+        }
+    }
+
+    /// Puts each host into one group, the other, or both, in every way.
+    private static Set<Set<Set<HostId>>> splits(List<HostId> hosts, Set<Faults.Partition> kinds) {
+        var all = new LinkedHashSet<Set<Set<HostId>>>();
+        for (int way = 0; way < Math.pow(3, hosts.size()); way++) {
+            var one = new HashSet<HostId>();
+            var other = new HashSet<HostId>();
+            int rest = way;
+            for (var host : hosts) {
+                if (rest % 3 != 0) {
+                    one.add(host);
+                }
+                if (rest % 3 != 1) {
+                    other.add(host);
+                }
+                rest /= 3;
+            }
+            boolean shared = one.stream().anyMatch(other::contains);
+            boolean apart = one.size() < hosts.size() && other.size() < hosts.size();
+            if (apart && kinds.contains(shared ? Partition.PARTIAL : Partition.COMPLETE)) {
+                all.add(Set.of(Set.copyOf(one), Set.copyOf(other)));
+            }
+            if (apart && !shared && kinds.contains(Partition.ONE_WAY)) {
+                all.add(Set.of(Set.copyOf(one)));
+                all.add(Set.of(Set.copyOf(other)));
+            }
+        }
+        return all;
+    }
+
+    private void ticks(Faults.Clocks clocks, State state, List<Next> all) {
+        var now = state.environment();
+        for (var host : instance.hosts()) {
+            var later = new HashMap<>(now.clocks());
+            later.merge(host, new Clock(1), (old, one) -> new Clock(old.tick() + one.tick()));
+            int tick = later.get(host).tick();
+            boolean together =
+                    later.values().stream().allMatch(other -> tick - other.tick() <= clocks.skew());
+            if (tick <= clocks.last() && together) {
+                var next = new Environment(now.left(), now.down(), now.groups(), later);
+                all.add(new Next(new Step.Tick(host), state.with(next)));
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.ironwright.invariants.report.machine;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.report.Tree;
+import dev.ironwright.invariants.report.Trees;
+import dev.ironwright.invariants.report.ValueText;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Flattens a state into a map from field paths, such as `replica.ballot`, to values.
+final class StateFields {
+
+    /// What kind of record a state is, where there are several.
+    static final String KIND = "kind";
+
+    /// A state that is no record.
+    private static final String VALUE = "value";
+
+    private StateFields() {}
+
+    static Map<String, Tree> of(Object state) {
+        var all = new LinkedHashMap<String, Tree>();
+        if (state instanceof GlobalState whole) {
+            whole.hosts().forEach(at -> all.put(at.id().toString(), Trees.of(at.state())));
+            whole.shared().ifPresent(it -> all.put("shared", Trees.of(it)));
+            all.put("network", packets(whole));
+            whole.environment().ifPresent(it -> all.put("environment", Trees.of(it)));
+            whole.ghost().ifPresent(it -> all.put("ghost", Trees.of(it)));
+            return all;
+        }
+        var tree = Trees.of(state);
+        if (tree instanceof Tree.Fields(var fields, var _)) {
+            // Whatever a state calls itself, its fields are what is chosen from.
+            fields.forEach((name, value) -> add(name, value, all));
+        } else {
+            add("", tree, all);
+        }
+        return all;
+    }
+
+    /// As often as they are there, in whatever order equal states have them.
+    private static Tree packets(GlobalState state) {
+        return new Tree.Sequence(
+                state.network().stream()
+                        .<Tree>map(packet ->
+                                new Tree.Text(
+                                        "%s→%s %s"
+                                                .formatted(
+                                                        packet.source(),
+                                                        packet.destination(),
+                                                        ValueText.call(packet.message()))))
+                        .toList());
+    }
+
+    private static void add(String name, Tree value, Map<String, Tree> to) {
+        var prefix = name.isEmpty() ? "" : name + ".";
+        switch (value) {
+            case Tree.Fields(var fields, Optional<String> words)
+                    when words.isEmpty() && !fields.isEmpty() ->
+                    fields.forEach((each, part) -> add(prefix + each, part, to));
+            case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !tag.equals("Some") -> {
+                to.put(prefix + KIND, new Tree.Text(tag));
+                fields.forEach((each, part) -> add(prefix + each, part, to));
+            }
+            default -> to.put(name.isEmpty() ? VALUE : name, value);
+        }
+    }
+}

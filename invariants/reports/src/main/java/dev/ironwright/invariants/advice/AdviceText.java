@@ -1,0 +1,74 @@
+package dev.ironwright.invariants.advice;
+
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.report.Words;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.Map;
+
+/// Formats suggestions for reducing the state space, for both the terminal and the workbench.
+public final class AdviceText {
+
+    private AdviceText() {}
+
+    /// Such as `28 times fewer states, measured` or `about 4,900 times fewer states`.
+    public static String gain(Advice.Gain gain) {
+        if (Double.isInfinite(gain.factor())) {
+            return "it grows without bound";
+        }
+        return gain.measured()
+                ? factor(gain.factor()) + " times fewer states, measured"
+                : "about " + factor(gain.factor()) + " times fewer states, estimated";
+    }
+
+    /// With two digits, or all before the point where it is below a thousand.
+    private static String factor(double factor) {
+        return factor < 10
+                ? String.format(Locale.ROOT, "%.1f", factor)
+                : Words.count(
+                        factor < 1000
+                                ? Math.round(factor)
+                                : new BigDecimal(factor).round(new MathContext(2)).longValue());
+    }
+
+    /// What to write and what to type, such as `write .symmetric(Acceptor.class) in the setup, and check
+    /// with --symmetry on`.
+    public static String how(Advice advice) {
+        var parts = new ArrayList<String>();
+        advice.write()
+                .map(it -> it.startsWith(".") ? it + " in the setup" : it)
+                .ifPresent(it -> parts.add("write " + it));
+        advice.change()
+                .map(it ->
+                        typed(it.settings(), it.options())
+                                + (checksLess(it) ? " (covers fewer behaviours)" : ""))
+                .ifPresent(it -> parts.add("check with " + it));
+        return String.join(", and ", parts);
+    }
+
+    /// Reductions answer for the same states, smaller bounds for fewer.
+    private static boolean checksLess(SearchOverride override) {
+        return override instanceof SearchOverride.Bound;
+    }
+
+    private static String typed(Map<String, String> settings, Map<String, String> options) {
+        var all = new CommandLineBuilder("").settings(settings).options(options);
+        return String.join(" ", all.words());
+    }
+
+    /// What was found before a change, or after it, such as `988,874 states in 10.0 s, of about 11.00 M`.
+    public static String found(StateCount count) {
+        var found = Words.count(count.census().distinct(), "state");
+        var time = Words.duration(count.census().elapsed());
+        if (count.complete()) {
+            return "%s (complete) in %s".formatted(found, time);
+        }
+        return Double.isInfinite(count.states())
+                ? "%s in %s, total unknown".formatted(found, time)
+                : "%s in %s, of an estimated %s"
+                        .formatted(found, time, Words.brief(count.states()));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.ironwright.invariants.mutation;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.model.Cell;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A signature of a model's explored state space, used to detect mutants that are equivalent to
+/// the original model.
+///
+/// @param cells a hash of each evaluated action and its outcome, independent of class identity
+record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
+
+    StateSpaceSignature {
+        cells = Set.copyOf(cells);
+    }
+
+    static StateSpaceSignature of(Report report) {
+        var network = report.instance().setup().network();
+        var cells = new HashSet<Long>();
+        report.cells().forEach(cell -> cells.add(StableHash.of(Answer.of(cell, network))));
+        return new StateSpaceSignature(
+                report.census().distinct(), report.census().generated(), cells);
+    }
+
+    /// The inputs and outcomes of one action evaluation, ignoring why a disabled action is
+    /// disabled.
+    private record Answer(
+            Optional<HostId> host,
+            Object action,
+            Object state,
+            Optional<Object> read,
+            List<Way> ways) {
+
+        static Answer of(Cell cell, Network network) {
+            var ways =
+                    switch (cell.outcome()) {
+                        case Outcome.Skip<?> _ -> List.<Way>of();
+                        case Outcome.Stay<?> _ ->
+                                List.of(new Way(cell.state(), List.of(), Optional.empty()));
+                        case Outcome.Move<?> move -> List.of(Way.of(move, network));
+                        case Outcome.OneOf<?>(var moves) ->
+                                moves.stream().map(move -> Way.of(move, network)).toList();
+                    };
+            return new Answer(cell.host(), cell.action(), cell.state(), cell.read(), ways);
+        }
+    }
+
+    private record Way(Object next, List<Outcome.Send> sent, Optional<Object> shared) {
+
+        /// On a duplicating network, sending a packet twice is the same as sending it once.
+        static Way of(Outcome.Move<?> move, Network network) {
+            var sent =
+                    network == Network.UNORDERED_DUPLICATING
+                            ? move.sent().stream().distinct().toList()
+                            : move.sent();
+            return new Way(move.next(), List.copyOf(sent), move.shared());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.ironwright.invariants.report;
+
+import com.google.common.collect.LinkedHashMultimap;
+
+import dev.ironwright.explorer.Disabled;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Summarises why actions are disabled, grouping hosts that have the same reason.
+public final class DisabledActions {
+
+    private static final int MAX_LINES = 30;
+
+    /// An action that is disabled for more argument lists than this is shown without them.
+    private static final int MAX_CALLS = 2;
+
+    private DisabledActions() {}
+
+    private record Because(String action, String reason) {}
+
+    /// Returns lines such as `CastVote of acceptor0…2: has promised a newer ballot`.
+    public static List<String> lines(Instance instance, List<Disabled> disabled) {
+        var calls = LinkedHashMultimap.<Because, String>create();
+        disabled.forEach(each -> calls.put(byName(each), Event.call(each.action(), instance)));
+        var hosts = LinkedHashMultimap.<Because, String>create();
+        for (var each : disabled) {
+            var call = new Because(Event.call(each.action(), instance), each.reason());
+            boolean few = calls.get(byName(each)).size() <= MAX_CALLS;
+            hosts.put(few ? call : byName(each), each.host().map(HostId::toString).orElse(""));
+        }
+        var lines = new ArrayList<String>();
+        for (var key : hosts.keySet().stream().limit(MAX_LINES).toList()) {
+            var names = HostNames.brief(hosts.get(key));
+            lines.add(key.action + (names.isEmpty() ? "" : " of " + names) + ": " + key.reason);
+        }
+        int more = hosts.keySet().size() - MAX_LINES;
+        if (more > 0) {
+            lines.add("and " + Words.count(more, "more reason"));
+        }
+        return lines;
+    }
+
+    private static Because byName(Disabled disabled) {
+        return new Because(disabled.action().getClass().getSimpleName(), disabled.reason());
+    }
+}

@@ -1,0 +1,61 @@
+package dev.ironwright.invariants.report;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/// Embeds a checksum in a generated text file, so that a command can detect user edits before
+/// overwriting it. Line endings are ignored, because version control may convert them.
+public final class FileChecksum {
+
+    private static final String ZEROS = "00000000";
+    private static final Pattern SUM =
+            Pattern.compile("(ironwright-checksum(?:\":\"|: ))([0-9a-f]{8})");
+    private static final Pattern WHOLE =
+            Pattern.compile(
+                    "\"ironwright-checksum\":\"[0-9a-f]{8}\",|# ironwright-checksum: .*\\R");
+
+    private FileChecksum() {}
+
+    /// Inserts the checksum as a JSON member after the first occurrence of `beginning`.
+    public static String inJson(String beginning, String text) {
+        int at = text.indexOf(beginning) + beginning.length();
+        var sum = "\"ironwright-checksum\":\"" + ZEROS + "\",";
+        return filled(text.substring(0, at) + sum + text.substring(at));
+    }
+
+    /// Appends the checksum as a `#` comment.
+    public static String inRemark(String text) {
+        return filled(without(text) + "# ironwright-checksum: " + ZEROS + "\n");
+    }
+
+    /// Appends the checksum as a comment.
+    ///
+    /// @param remark a comment line in the file's syntax, with `%s` for the checksum
+    public static String in(String text, String remark) {
+        return filled(text + remark.formatted("ironwright-checksum: " + ZEROS) + "\n");
+    }
+
+    private static String filled(String text) {
+        return SUM.matcher(text).replaceFirst("$1" + sum(text));
+    }
+
+    /// Returns whether the text contains a checksum that matches its contents.
+    public static boolean isWhole(String text) {
+        var found = SUM.matcher(text);
+        return found.find()
+                && found.group(2).equals(sum(SUM.matcher(text).replaceFirst("$1" + ZEROS)));
+    }
+
+    /// Returns the text without its checksum.
+    public static String without(String text) {
+        return WHOLE.matcher(text).replaceFirst("");
+    }
+
+    private static String sum(String text) {
+        var sum = new CRC32C();
+        sum.update(text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().toHexDigits((int) sum.getValue());
+    }
+}

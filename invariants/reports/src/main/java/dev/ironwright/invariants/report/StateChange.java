@@ -1,0 +1,68 @@
+package dev.ironwright.invariants.report;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// One difference between two states: a value that was replaced, added or removed.
+public sealed interface StateChange {
+
+    /// Returns the location of the value, such as `host1.held` or `server0.prepares[client2]`.
+    String path();
+
+    record Replaced(String path, Tree before, Tree after) implements StateChange {}
+
+    record Added(String path, Tree element) implements StateChange {}
+
+    record Removed(String path, Tree element) implements StateChange {}
+
+    /// Returns all differences between two states.
+    static List<StateChange> between(Snapshot before, Snapshot after) {
+        var changes = new ArrayList<StateChange>();
+        ValueDiff.entries(variables(before), variables(after), "%s")
+                .forEach(part -> collect("", part, changes));
+        ValueDiff.elements(before.packets(), after.packets())
+                .forEach(part -> collect("network", part, changes));
+        return List.copyOf(changes);
+    }
+
+    /// Returns all differences between two values.
+    static List<StateChange> between(String path, Tree before, Tree after) {
+        var changes = new ArrayList<StateChange>();
+        collect(path, new ValueDiff("", "", before, after), changes);
+        return List.copyOf(changes);
+    }
+
+    private static Map<String, Tree> variables(Snapshot state) {
+        var all = new LinkedHashMap<>(state.hosts());
+        state.shared().ifPresent(it -> all.put("shared", it));
+        state.ghost().ifPresent(it -> all.put("ghost", it));
+        state.environment().ifPresent(it -> all.put("environment", it));
+        return all;
+    }
+
+    private static void collect(String parent, ValueDiff diff, List<StateChange> to) {
+        var path = parent + diff.selector();
+        var before = diff.before();
+        if (before == null) {
+            to.add(new Added(path, diff.value()));
+        } else if (diff.after() == null) {
+            to.add(new Removed(path, before));
+        } else if (!diff.unchanged()) {
+            var parts = diff.parts();
+            if (parts.isEmpty()
+                    || (diff.hasOwnText() && path.contains("."))
+                    || (diff.content() instanceof Tree.Sequence && isRewritten(parts.getLast()))) {
+                to.add(new Replaced(path, before, diff.value()));
+            } else {
+                parts.forEach(part -> collect(path, part, to));
+            }
+        }
+    }
+
+    /// Returns whether a list, given by its last part, was resized other than as a queue.
+    private static boolean isRewritten(ValueDiff last) {
+        return !last.selector().isEmpty() && (last.before() == null || last.after() == null);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.ironwright.invariants.report.text;
+
+import java.util.regex.Pattern;
+
+/// Escapes control characters in output, so that user-supplied text cannot control the
+/// terminal.
+public final class ControlCharacters {
+
+    /// Control characters other than tabs and line endings, bidirectional controls, and
+    /// unpaired surrogates, which UTF-8 cannot encode.
+    private static final String STEERING =
+            "[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f"
+                + "\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069\\p{Cs}]|\\r(?![\\r\\n]|$)";
+
+    private static final Pattern ALL = Pattern.compile(STEERING);
+    private static final Pattern ALL_BUT_COLOURS =
+            Pattern.compile("(?!\\x1b\\[[0-9;]*m)(?:" + STEERING + ")");
+
+    private ControlCharacters() {}
+
+    /// Escapes unsafe characters in JSON text without changing its values.
+    public static String json(String json) {
+        return text(json, AnsiStyle.NONE);
+    }
+
+    /// Replaces unsafe characters with Unicode escapes.
+    ///
+    /// @param style whether colour codes are preserved
+    public static String text(String text, AnsiStyle style) {
+        var steering = style == AnsiStyle.NONE ? ALL : ALL_BUT_COLOURS;
+        return steering.matcher(text)
+                .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
+    }
+}

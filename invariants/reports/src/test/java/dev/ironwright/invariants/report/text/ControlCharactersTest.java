@@ -1,0 +1,46 @@
+package dev.ironwright.invariants.report.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+
+import org.junit.jupiter.api.Test;
+
+class ControlCharactersTest {
+
+    private static final String TURNED = "a\u202eb\u009bc\u007f";
+
+    @Test
+    void whatSteersATerminalIsWrittenOut() {
+        assertEquals("\\u001b[2Jx\\u0007", ControlCharacters.text("\033[2Jx\007", AnsiStyle.ANSI));
+        assertEquals("a\\u202eb\\u009bc\\u007f", ControlCharacters.text(TURNED, AnsiStyle.ANSI));
+        assertEquals("\\u000dover", ControlCharacters.text("\rover", AnsiStyle.NONE));
+    }
+
+    @Test
+    void halfOfASurrogatePairIsWrittenOutAndAWholeOneStays() {
+        assertEquals("\\ud83d", ControlCharacters.text("\ud83d", AnsiStyle.NONE));
+        assertEquals(
+                "\\ude00 \ud83d\ude00",
+                ControlCharacters.text("\ude00 \ud83d\ude00", AnsiStyle.ANSI));
+    }
+
+    @Test
+    void coloursStayWhereThereAreColours() {
+        assertEquals("\033[1mx\033[0m", ControlCharacters.text("\033[1mx\033[0m", AnsiStyle.ANSI));
+        assertEquals("\\u001b[1mx", ControlCharacters.text("\033[1mx", AnsiStyle.NONE));
+    }
+
+    @Test
+    void linesTabsAndLettersStay() {
+        var text = "äö → ∀\tשלום\r\n  next\n";
+        assertEquals(text, ControlCharacters.text(text, AnsiStyle.NONE));
+    }
+
+    @Test
+    void jsonKeepsItsValue() {
+        var json = ControlCharacters.text(new JsonPrimitive(TURNED).toString(), AnsiStyle.NONE);
+        assertEquals(TURNED, JsonParser.parseString(json).getAsString());
+    }
+}

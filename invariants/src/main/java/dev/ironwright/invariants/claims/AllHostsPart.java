@@ -1,0 +1,81 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.tables.Tables;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The states of all hosts of one role, as observed by a claim that selects a witness among
+/// them.
+record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[]> views)
+        implements ObservedPart {
+
+    AllHostsPart(Tables tables, List<Integer> hosts) {
+        this(tables, hosts, new PairMap(), new ArrayList<>(List.of(new int[0])));
+    }
+
+    @Override
+    public int view(int[] before, int[] state) {
+        int folded = 0;
+        for (int host : hosts) {
+            int known = folds.get(folded, state[host]);
+            folded = known == PairMap.ABSENT ? computeFold(folded, state[host]) : known;
+        }
+        return folded;
+    }
+
+    private int computeFold(int folded, int state) {
+        synchronized (tables) {
+            int known = folds.get(folded, state);
+            if (known != PairMap.ABSENT) {
+                return known;
+            }
+            var sofar = views.get(folded);
+            views.add(IntStream.concat(IntStream.of(sofar), IntStream.of(state)).toArray());
+            folds.put(folded, state, views.size() - 1);
+            return views.size() - 1;
+        }
+    }
+
+    @Override
+    public Object value(int element) {
+        return values(element);
+    }
+
+    @Override
+    public List<?> values(int view) {
+        var states = statesOf(view);
+        return IntStream.range(0, states.length)
+                .mapToObj(i -> ObservedPart.Host.at(tables, hosts.get(i), states[i]))
+                .toList();
+    }
+
+    private int[] statesOf(int view) {
+        synchronized (tables) {
+            return views.get(view);
+        }
+    }
+
+    @Override
+    public boolean reads(int slot) {
+        return hosts.contains(slot);
+    }
+
+    @Override
+    public List<Part> madeOf() {
+        return hosts.stream().map(host -> new Part(host, false)).toList();
+    }
+
+    /// Compares by identity, because instances are unique and contain mutable caches.
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
+    }
+}

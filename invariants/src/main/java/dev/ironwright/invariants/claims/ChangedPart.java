@@ -1,0 +1,80 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.HostId;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The values of a host's state, the shared variables or the ghost variables before and after a
+/// step, as observed by a step invariant.
+record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
+        implements ObservedPart {
+
+    ChangedPart(Tables tables, int slot) {
+        this(tables, slot, new PairMap(), new ArrayList<>());
+    }
+
+    @Override
+    public int view(int[] before, int[] state) {
+        int known = pairs.get(before[slot], state[slot]);
+        return known == PairMap.ABSENT ? computeView(before[slot], state[slot]) : known;
+    }
+
+    private int computeView(int before, int after) {
+        synchronized (tables) {
+            int known = pairs.get(before, after);
+            if (known != PairMap.ABSENT) {
+                return known;
+            }
+            views.add(new int[] {before, after});
+            pairs.put(before, after, views.size() - 1);
+            return views.size() - 1;
+        }
+    }
+
+    @Override
+    public Object value(int element) {
+        var pair = pairOf(element);
+        return new Change<>(
+                id(),
+                ObservedPart.valueOf(tables, slot, pair[0]),
+                ObservedPart.valueOf(tables, slot, pair[1]));
+    }
+
+    private int[] pairOf(int element) {
+        synchronized (tables) {
+            return views.get(element);
+        }
+    }
+
+    private HostId id() {
+        if (slot < tables.hosts()) {
+            return tables.instance().hosts().get(slot);
+        }
+        return new HostId(slot == tables.sharedSlot() ? "shared" : "ghost", 0);
+    }
+
+    @Override
+    public boolean reads(int changed) {
+        return changed == slot;
+    }
+
+    @Override
+    public List<Part> madeOf() {
+        return List.of(new Part(slot, true), new Part(slot, false));
+    }
+
+    /// Compares by identity, because instances are unique and contain mutable caches.
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
+    }
+}

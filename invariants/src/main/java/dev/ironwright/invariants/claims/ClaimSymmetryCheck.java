@@ -1,0 +1,135 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.tables.AsymmetryMistake;
+import dev.ironwright.explorer.tables.Equivariance.Exchange;
+import dev.ironwright.explorer.tables.Images;
+import dev.ironwright.invariants.claims.ClaimEvaluator.Evaluation;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// Verifies that a claim respects the model's declared symmetry.
+///
+/// Every evaluation is repeated with interchangeable hosts or values swapped, and must give the
+/// same result. The swapped arguments are then swapped again, up to a limit.
+final class ClaimSymmetryCheck implements Runnable {
+
+    /// The maximum number of tuples to check beyond those that the search evaluated.
+    private static final int MAX_EXTRA = 20_000;
+
+    private final ClaimEvaluator evaluator;
+    private final List<Exchange> exchanges;
+    private final Queue<Evaluation> evaluated = new ConcurrentLinkedQueue<>();
+    private final Queue<Evaluation> images = new ArrayDeque<>();
+    private final Set<Tuple> known = new HashSet<>();
+    private final Set<Tuple> compared = new HashSet<>();
+    private int beyond;
+
+    private record Tuple(Claim claim, List<?> candidates) {}
+
+    private ClaimSymmetryCheck(ClaimEvaluator evaluator, List<Exchange> exchanges) {
+        this.evaluator = evaluator;
+        this.exchanges = List.copyOf(exchanges);
+    }
+
+    /// Starts recording the evaluations of a claim.
+    static ClaimSymmetryCheck of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
+        var symmetryCheck = new ClaimSymmetryCheck(evaluator, exchanges);
+        evaluator.onEvaluation(symmetryCheck.evaluated::add);
+        return symmetryCheck;
+    }
+
+    @Override
+    public void run() {
+        if (compared.isEmpty()) {
+            checkDomains();
+        }
+        for (var next = evaluated.poll(); next != null; next = evaluated.poll()) {
+            compare(next);
+        }
+        while (!images.isEmpty() && beyond < MAX_EXTRA) {
+            beyond++;
+            compare(images.remove());
+        }
+    }
+
+    /// Checks that each parameter's domain is closed under the symmetry.
+    private void checkDomains() {
+        for (var domain : evaluator.domains()) {
+            for (var value : domain) {
+                for (var exchange : exchanges) {
+                    var image = exchange.images().of(value);
+                    if (!domain.contains(image)) {
+                        throw AsymmetryMistake.differs(
+                                evaluator.type().record(),
+                                "a parameter ranges over only some of the"
+                                        + " interchangeable hosts or values",
+                                exchange.words(),
+                                "ranges over " + value,
+                                "does not range over " + image);
+                    }
+                }
+            }
+        }
+    }
+
+    private void compare(Evaluation each) {
+        if (!compared.add(new Tuple(each.claim(), each.candidates()))) {
+            return;
+        }
+        for (var exchange : exchanges) {
+            var image = image(each, exchange);
+            if (image.fails() != each.fails()) {
+                throw differs(each, exchange, "%s: %s".formatted(image.claim(), describe(image)));
+            }
+            if (known.add(new Tuple(image.claim(), image.candidates()))) {
+                images.add(image);
+            }
+        }
+    }
+
+    private Evaluation image(Evaluation each, Exchange exchange) {
+        var images = exchange.images();
+        try {
+            var claim = (Claim) images.of(each.claim());
+            var candidates = candidates(each.candidates(), images);
+            return new Evaluation(claim, candidates, evaluator.fails(claim, candidates));
+        } catch (MistakeException e) {
+            throw differs(each, exchange, e.mistake().what());
+        }
+    }
+
+    /// Permutes the witness candidates and restores their canonical order.
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    private static List<?> candidates(List<?> all, Images images) {
+        if (all.isEmpty()) {
+            return all;
+        }
+        return all.getFirst() instanceof At<?>
+                ? ((Hosts<?>) images.of(new Hosts(all))).all()
+                : ((Packets<?>) images.of(new Packets(all))).all();
+    }
+
+    private static String describe(Evaluation each) {
+        return each.fails() == (each.claim() instanceof Reachable) ? "true" : "false";
+    }
+
+    private static MistakeException differs(Evaluation each, Exchange exchange, String image) {
+        return AsymmetryMistake.differs(
+                each.claim().getClass(),
+                "a claim treats interchangeable hosts or values differently",
+                exchange.words(),
+                "%s: %s".formatted(each.claim(), describe(each)),
+                image);
+    }
+}

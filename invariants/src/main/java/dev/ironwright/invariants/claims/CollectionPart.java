@@ -1,0 +1,67 @@
+package dev.ironwright.invariants.claims;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// Presents all hosts of a role, or all packets of a type, to a claim as a single collection.
+///
+/// @param parts the source of the elements
+/// @param together builds the collection
+/// @param latest a cache of recently built collections
+record CollectionPart(
+        ObservedPart parts, Function<List<?>, Object> together, Map<Integer, Object> latest)
+        implements ObservedPart {
+
+    private static final int CACHE_SIZE = 1 << 10;
+
+    CollectionPart(ObservedPart parts, Function<List<?>, Object> together) {
+        this(parts, together, new ConcurrentHashMap<>());
+    }
+
+    @Override
+    public int view(int[] before, int[] state) {
+        return parts.view(before, state);
+    }
+
+    @Override
+    public Object value(int element) {
+        var known = latest.get(element);
+        if (known != null) {
+            return known;
+        }
+        if (latest.size() >= CACHE_SIZE) {
+            latest.clear();
+        }
+        var value = together.apply(parts.values(element));
+        latest.put(element, value);
+        return value;
+    }
+
+    @Override
+    public boolean keeps(int slot, int[] before, int[] state) {
+        return parts.keeps(slot, before, state);
+    }
+
+    @Override
+    public boolean reads(int slot) {
+        return parts.reads(slot);
+    }
+
+    @Override
+    public List<Part> madeOf() {
+        return parts.madeOf();
+    }
+
+    /// Compares by identity, because instances are unique and contain mutable caches.
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
+    }
+}

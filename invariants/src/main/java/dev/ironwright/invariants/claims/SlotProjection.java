@@ -1,0 +1,71 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.reading.ReadSet;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Projects the values of one state-vector slot onto the fields that claims read. Values that
+/// agree in those fields get the same id.
+final class SlotProjection {
+
+    private static final VarHandle SEEN = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final int UNSEEN = -1;
+
+    private final Tables tables;
+    private final StateEquivalence equivalence;
+    private final int slot;
+    private final ReadSet read;
+    private final Map<Object, Integer> ids = new HashMap<>();
+
+    /// For each value, the id of its projection plus 1, or 0 if not yet computed.
+    private volatile int[] seen = new int[16];
+
+    SlotProjection(Tables tables, int slot, ReadSet read) {
+        this.tables = tables;
+        equivalence = StateEquivalence.of(tables.instance().model());
+        this.slot = slot;
+        this.read = read;
+    }
+
+    ReadSet read() {
+        return read;
+    }
+
+    /// Returns true if the values behind two ids are equal, which different states can be.
+    boolean equal(int one, int other) {
+        return one == other
+                || equivalence.hasDistinguished()
+                        && ObservedPart.valueOf(tables, slot, one)
+                                .equals(ObservedPart.valueOf(tables, slot, other));
+    }
+
+    /// Returns true if two values have the same projection.
+    boolean alike(int one, int other) {
+        return one == other || of(one) == of(other);
+    }
+
+    /// Returns the id of a value's projection.
+    int of(int value) {
+        var known = seen;
+        int id = value < known.length ? (int) SEEN.getAcquire(known, value) - 1 : UNSEEN;
+        return id == UNSEEN ? project(value) : id;
+    }
+
+    private int project(int value) {
+        synchronized (tables) {
+            var parts = read.of(ObservedPart.valueOf(tables, slot, value));
+            int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(parts), _ -> ids.size());
+            if (value >= seen.length) {
+                seen = Arrays.copyOf(seen, Math.max(2 * seen.length, value + 1));
+            }
+            SEEN.setRelease(seen, value, id + 1);
+            return id;
+        }
+    }
+}

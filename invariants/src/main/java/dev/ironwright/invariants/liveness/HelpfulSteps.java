@@ -1,0 +1,117 @@
+package dev.ironwright.invariants.liveness;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.rows.Event;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Link.Helper;
+import dev.ironwright.protocols.model.Records;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Matches transitions and fairness declarations to the helpful step of a liveness proof: the
+/// step that must make progress under the WF1 rule.
+final class HelpfulSteps {
+
+    private HelpfulSteps() {}
+
+    static boolean isBy(Helper helper, Event event) {
+        return switch (helper) {
+            case Helper.Act(var action, var host) ->
+                    switch (event.step()) {
+                        case Step.Taken(var by, var taken, var _, var _) ->
+                                taken.getClass() == action && host.equals(Optional.of(by));
+                        case Step.Shared(var taken) -> taken.getClass() == action && host.isEmpty();
+                        case Step.Environmental _ -> false;
+                    };
+            case Helper.Deliver(var packet) ->
+                    event.step() instanceof Step.Taken taken
+                            && taken.received().equals(Optional.of(packet));
+            case Helper.Pass(var _, var clock) -> event.step().equals(new Step.Tick(clock));
+        };
+    }
+
+    static String text(Helper helper) {
+        return switch (helper) {
+            case Helper.Act(var action, var host) ->
+                    action.getSimpleName()
+                            + host.map(HostId::toString).map(" of "::concat).orElse("");
+            case Helper.Deliver(var packet) -> "delivery of " + packet;
+            case Helper.Pass(var ticks, var clock) ->
+                    "at most %d ticks of %s".formatted(ticks, clock);
+        };
+    }
+
+    /// Why a link needs that time goes on, when it does.
+    static Optional<String> timing(Helper helper) {
+        return switch (helper) {
+            case Helper.Act(var action, var _) ->
+                    Records.components(action).stream()
+                                    .anyMatch(each -> each.getType() == Clock.class)
+                            ? Optional.of("its step reads a clock")
+                            : Optional.empty();
+            case Helper.Deliver _ -> Optional.empty();
+            case Helper.Pass _ -> Optional.of("it waits for clock ticks");
+        };
+    }
+
+    /// What is declared that makes a helper's step be taken, the strongest of it.
+    static Optional<Fairness> fairness(Helper helper, List<Fairness> declared) {
+        return declared.stream()
+                .filter(each -> covers(each, helper))
+                .max((one, other) -> Boolean.compare(isStrong(one), isStrong(other)));
+    }
+
+    private static boolean covers(Fairness declared, Helper helper) {
+        return switch (helper) {
+            case Helper.Act(var action, var _) ->
+                    switch (declared) {
+                        case Fairness.Weak(var type) -> type == action;
+                        case Fairness.Strong(var type) -> type == action;
+                        // Another one may be taken instead, or this one in other states alone.
+                        case Fairness.OneOf _ -> false;
+                        case Fairness.RoundRobin _ -> true;
+                        case Fairness.Delivery _,
+                                Fairness.Clocks _,
+                                Fairness.Restart _,
+                                Fairness.Healing _ ->
+                                false;
+                    };
+            case Helper.Deliver _ -> declared instanceof Fairness.Delivery;
+            case Helper.Pass _ -> declared instanceof Fairness.Clocks;
+        };
+    }
+
+    static boolean isStrong(Fairness declared) {
+        return switch (declared) {
+            case Fairness.Strong _, Fairness.Delivery _, Fairness.Clocks _ -> true;
+            case Fairness.OneOf some -> some.strong();
+            case Fairness.Weak _, Fairness.RoundRobin _, Fairness.Restart _, Fairness.Healing _ ->
+                    false;
+        };
+    }
+
+    /// The actions of which one is fair, and whether in some states alone.
+    static String names(Fairness.OneOf some) {
+        var names = some.actions().stream().map(Class::getSimpleName).collect(joining(" or "));
+        return some.when().isPresent() ? names + " in some states" : names;
+    }
+
+    static String text(Fairness declared) {
+        return switch (declared) {
+            case Fairness.Weak(var type) -> "weak fairness of " + type.getSimpleName();
+            case Fairness.Strong(var type) -> "strong fairness of " + type.getSimpleName();
+            case Fairness.OneOf some ->
+                    (some.strong() ? "strong" : "weak") + " fairness of " + names(some);
+            case Fairness.RoundRobin _ -> "round-robin scheduling";
+            case Fairness.Delivery _ -> "fair delivery";
+            case Fairness.Clocks _ -> "fair clocks";
+            case Fairness.Restart _ -> "fair restart";
+            case Fairness.Healing _ -> "fair healing";
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package dev.ironwright.invariants.reading;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/// An immutable set of the field paths that model code has read. The code cannot distinguish
+/// values that agree on all of these paths.
+public final class ReadSet {
+
+    /// Marks a path that does not exist in a value.
+    private static final Object ABSENT = new Object();
+
+    private final ModelCopy model;
+    private final ImmutableSortedSet<Read> reads;
+    private final List<List<String>> paths;
+
+    ReadSet(ModelCopy model, Collection<Read> reads) {
+        this.model = model;
+        this.reads = ImmutableSortedSet.copyOf(reads);
+        paths =
+                this.reads.stream()
+                        .map(read -> Arrays.stream(read.path().split("\\.")).skip(1).toList())
+                        .toList();
+    }
+
+    /// Returns true if this set includes all reads of `other`.
+    public boolean covers(ReadSet other) {
+        return reads.containsAll(other.reads);
+    }
+
+    /// Returns the union with additional reads.
+    ReadSet and(Set<Read> more) {
+        return reads.containsAll(more) ? this : new ReadSet(model, Sets.union(reads, more));
+    }
+
+    /// Projects a value onto the paths in this set.
+    public List<@Nullable Object> of(Object value) {
+        var parts = new ArrayList<@Nullable Object>(reads.size());
+        int i = 0;
+        for (var read : reads) {
+            var part = part(value, paths.get(i++));
+            parts.add(part == null || read.all() || !isRecord(part) ? part : part.getClass());
+        }
+        return parts;
+    }
+
+    private @Nullable Object part(Object value, List<String> path) {
+        @Nullable Object at = value;
+        for (var name : path) {
+            if (at == null || !isRecord(at)) {
+                return ABSENT;
+            }
+            var field = model.field(at.getClass(), name);
+            if (field == null) {
+                return ABSENT;
+            }
+            at = ReadRecorder.get(field, at);
+        }
+        return at;
+    }
+
+    private boolean isRecord(@Nullable Object value) {
+        return value instanceof Record && model.copies(value.getClass());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ReadSet read && reads.equals(read.reads);
+    }
+
+    @Override
+    public int hashCode() {
+        return reads.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return reads.toString();
+    }
+}

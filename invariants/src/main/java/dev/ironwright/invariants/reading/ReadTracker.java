@@ -1,0 +1,97 @@
+package dev.ironwright.invariants.reading;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/// Determines which fields of its arguments model code reads, by running instrumented copies of
+/// the model's classes on copies of the values.
+///
+/// Methods throw an exception if a class or value cannot be copied. The reads are then unknown.
+public final class ReadTracker {
+
+    /// The maximum number of cached copies.
+    private static final int MAX_COPIES = 1 << 13;
+
+    private final ModelCopy model;
+    private final ValueCopier values;
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
+    private final List<IdentityHashMap<Object, Object>> watched = new ArrayList<>();
+    private int watchedCopies;
+
+    /// @param model the class of the protocol
+    public ReadTracker(Class<?> model) {
+        this.model = new ModelCopy(model);
+        values = new ValueCopier(this.model);
+    }
+
+    /// Returns the instrumented copy of a class.
+    public Class<?> copyOf(Class<?> type) {
+        return model.copyOf(type);
+    }
+
+    /// Converts a value for use by instrumented code, without tracking its reads.
+    public Object copy(Object value) {
+        return copies.computeIfAbsent(value, values::copy);
+    }
+
+    /// Applies [#copy] to each value.
+    public List<?> copies(List<?> all) {
+        return all.stream().map(this::copy).toList();
+    }
+
+    /// Clears the recorded reads before an evaluation.
+    public void begin() {
+        model.notes.clear();
+        if (copies.size() + watchedCopies > MAX_COPIES) {
+            copies.clear();
+            watched.clear();
+            watchedCopies = 0;
+            model.notes.forget();
+        }
+    }
+
+    /// Returns a copy whose reads are recorded.
+    ///
+    /// @param number a small index that identifies the value
+    public Object watch(int number, Object value) {
+        while (watched.size() <= number) {
+            watched.add(new IdentityHashMap<>());
+        }
+        return watched.get(number)
+                .computeIfAbsent(
+                        value,
+                        it -> {
+                            var copy = values.copy(it);
+                            model.notes.watch(number, copy);
+                            watchedCopies++;
+                            return copy;
+                        });
+    }
+
+    /// Declares two tracked copies to be the versions of one value before and after a step.
+    public void watchChange(int number, Object before, Object after, boolean equal) {
+        model.notes.linkVersions(number, before, after, equal);
+    }
+
+    /// Returns false if the code has done something whose result the recorded reads do not
+    /// determine, such as an identity comparison.
+    public boolean isComplete() {
+        return model.notes.isComplete();
+    }
+
+    /// Returns the read set of code that has accessed no fields.
+    public ReadSet nothing() {
+        return new ReadSet(model, List.of(Read.NOTHING));
+    }
+
+    /// Returns the union of `before` and the reads recorded for a value.
+    public ReadSet readOf(int number, ReadSet before) {
+        return before.and(model.notes.readOf(number));
+    }
+
+    /// Returns true if the versions of a value before and after a step were compared.
+    public boolean wasCompared(int number) {
+        return model.notes.wasCompared(number);
+    }
+}

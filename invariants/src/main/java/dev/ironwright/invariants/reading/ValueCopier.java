@@ -1,0 +1,200 @@
+package dev.ironwright.invariants.reading;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+
+import dev.ironwright.protocols.model.Records;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Converts model values into instances of the instrumented classes of a [ModelCopy]. Every
+/// model record becomes a new object; values that contain none can be shared.
+@SuppressWarnings({"ReferenceEquality", "EnumOrdinal"})
+final class ValueCopier {
+
+    private final ModelCopy model;
+    private final Map<Class<?>, Shape> shapes = new HashMap<>();
+
+    /// The components of a record class and the constructor of its instrumented copy.
+    private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
+
+    ValueCopier(ModelCopy model) {
+        this.model = model;
+    }
+
+    /// @throws UnreadableException if the value has an unsupported type
+    Object copy(Object value) {
+        return switch (value) {
+            case Record it -> record(it);
+            case Enum<?> it -> constant(it);
+            case Optional<?> it -> it.map(this::copy);
+            case SortedMap<?, ?> it -> sorted(it);
+            case Map<?, ?> it -> map(it);
+            case SortedSet<?> it -> sorted(it);
+            case Collection<?> it -> collection(it);
+            default -> plain(value);
+        };
+    }
+
+    private static Object plain(Object value) {
+        if (value instanceof String
+                || value instanceof Number
+                || value instanceof Boolean
+                || value instanceof Character
+                || value.getClass().getName().startsWith("java.time.")) {
+            return value;
+        }
+        throw new UnreadableException(
+                "read tracking does not support values of " + value.getClass());
+    }
+
+    private Object record(Record value) {
+        var type = value.getClass();
+        boolean own = model.copies(type);
+        var shape = shapes.computeIfAbsent(type, this::shapeOf);
+        var components = new Object[shape.components.size()];
+        boolean same = !own;
+        for (int i = 0; i < components.length; i++) {
+            var component = Records.get(shape.components.get(i), value);
+            components[i] = copy(component);
+            same &= components[i] == component;
+        }
+        return same ? value : rebuilt(shape, components);
+    }
+
+    /// A constructor may change its arguments, or replace a record by a shared constant. The result
+    /// would then not be a copy, and reads of it could not be attributed to one path.
+    private Object rebuilt(Shape shape, Object[] components) {
+        var copy = Records.construct(shape.constructor, components);
+        var declared = Records.components(copy.getClass());
+        for (int i = 0; i < components.length; i++) {
+            var stored = Records.get(declared.get(i), copy);
+            if (stored != components[i]
+                    && (stored instanceof Record || !components[i].equals(stored))) {
+                throw new UnreadableException(
+                        "the constructor changes a component: " + declared.get(i));
+            }
+        }
+        return copy;
+    }
+
+    private @Nullable Object copyOrNull(@Nullable Object value) {
+        return value == null ? null : copy(value);
+    }
+
+    private Shape shapeOf(Class<?> type) {
+        var copied = model.copies(type) ? model.copyOf(type) : type;
+        return new Shape(Records.components(type), Records.constructor(copied));
+    }
+
+    private Object constant(Enum<?> value) {
+        var type = value.getDeclaringClass();
+        return model.copies(type) ? model.copyOf(type).getEnumConstants()[value.ordinal()] : value;
+    }
+
+    /// Preserves the original's iteration order, although the copies may hash differently.
+    private Object collection(Collection<?> values) {
+        var copies = new ArrayList<@Nullable Object>(values.size());
+        boolean same = true;
+        for (var value : values) {
+            var copy = copyOrNull(value);
+            same &= copy == value;
+            copies.add(copy);
+        }
+        if (same) {
+            return values;
+        }
+        return switch (values) {
+            case ImmutableList<?> _ -> ImmutableList.copyOf(copies);
+            case ImmutableSet<?> _ -> ImmutableSet.copyOf(copies);
+            case List<?> _ -> Collections.unmodifiableList(copies);
+            case Set<?> _ -> Collections.unmodifiableSet(new LinkedHashSet<>(copies));
+            default ->
+                    throw new UnreadableException(
+                            "read tracking does not support the collection " + values.getClass());
+        };
+    }
+
+    private Object map(Map<?, ?> values) {
+        var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+        if (copyEntries(values, copies)) {
+            return values;
+        }
+        return values instanceof ImmutableMap<?, ?>
+                ? ImmutableMap.copyOf(copies)
+                : Collections.unmodifiableMap(copies);
+    }
+
+    /// Copies the entries, and returns true if none needed conversion.
+    private boolean copyEntries(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
+        boolean same = true;
+        for (var entry : values.entrySet()) {
+            var key = copyOrNull(entry.getKey());
+            var value = copyOrNull(entry.getValue());
+            same &= key == entry.getKey() && value == entry.getValue();
+            into.put(key, value);
+        }
+        return same;
+    }
+
+    private Object sorted(SortedMap<?, ?> values) {
+        var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+        if (copyEntries(values, copies)) {
+            return values;
+        }
+        var order = order(values.comparator());
+        if (values instanceof ImmutableSortedMap<?, ?>) {
+            return ImmutableSortedMap.copyOf(copies, order);
+        }
+        var sorted = new TreeMap<@Nullable Object, @Nullable Object>(order);
+        sorted.putAll(copies);
+        return Collections.unmodifiableSortedMap(sorted);
+    }
+
+    private Object sorted(SortedSet<?> values) {
+        var copies = values.stream().<Object>map(this::copy).toList();
+        var order = order(values.comparator());
+        if (values instanceof ImmutableSortedSet<?>) {
+            return ImmutableSortedSet.copyOf(order, copies);
+        }
+        var sorted = new TreeSet<>(order);
+        sorted.addAll(copies);
+        return Collections.unmodifiableSortedSet(sorted);
+    }
+
+    /// Accepts only natural order, because a custom comparator expects the original classes.
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    private Comparator<@Nullable Object> order(@Nullable Comparator<?> original) {
+        var natural = (Comparator) Comparator.naturalOrder();
+        if (original == null || Objects.equals(original, natural)) {
+            return natural;
+        }
+        if (original.getClass().getName().startsWith("com.google.common.collect.NaturalOrdering")) {
+            return (Comparator) original;
+        }
+        throw new UnreadableException(
+                "read tracking does not support the comparator " + original.getClass());
+    }
+}

@@ -1,0 +1,292 @@
+package dev.ironwright.invariants.conform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.conform.LogReplayer.Memory;
+import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Tests conformance checking of logs that are still being written.
+class LogReplayerTest {
+
+    private static final String ENDING = ".log";
+    private static final Memory ALL = new Memory(100, 100);
+
+    @TempDir Path folder;
+
+    /// Players send a ball to and fro, which a fan may throw in.
+    static final class Rally implements Protocol<Rally.Bounds> {
+
+        record Bounds(@Default("2") int players) {}
+
+        record Player(int hits) {}
+
+        record Fan() {}
+
+        record Ball(int number) implements Message {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup()
+                    .hosts(Player.class, bounds.players, _ -> Outcome.to(new Player(0)))
+                    .hosts(Fan.class, 1, _ -> Outcome.to(new Fan()))
+                    .over(Network.UNORDERED_DUPLICATING);
+        }
+
+        record Serve() implements HostAction<Player> {
+            @Override
+            public Outcome<Player> step(Player self, Local at) {
+                return to(new Player(self.hits + 1)).send(at.next(), new Ball(self.hits + 1));
+            }
+        }
+
+        record Hit() implements Receive<Player, Ball> {
+            @Override
+            public Outcome<Player> step(Player self, Packet<Ball> in, Local at) {
+                return to(new Player(self.hits + 1)).send(in.source(), new Ball(self.hits + 1));
+            }
+        }
+
+        record FewHits(At<Player> player) implements Invariant {
+            @Override
+            public boolean holds() {
+                return player.state().hits < 4;
+            }
+        }
+
+        /// False as soon as a packet is missing.
+        record EveryHitIsABall(At<Player> player, Packets<Ball> balls) implements Invariant {
+            @Override
+            public boolean holds() {
+                return balls.stream()
+                                .filter(ball -> ball.source().equals(player.id()))
+                                .filter(ball -> ball.message().number <= player.state().hits)
+                                .count()
+                        == player.state().hits;
+            }
+        }
+    }
+
+    private static Instance rally() {
+        return Model.of(Rally.class).within(Map.of(), Optional.empty());
+    }
+
+    private void write(String host, String text) throws IOException {
+        Files.writeString(
+                folder.resolve(host + ENDING),
+                text,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    private void begin(String host, int hits) throws IOException {
+        write(
+                host,
+                """
+                {"host":"%s","protocol":"rally","bounds":{"#":"Bounds","players":2},"state":{"#":"Player","hits":%d}}
+                """
+                        .formatted(host, hits));
+    }
+
+    private static String serve(String host, String to, int hits) {
+        return """
+        {"host":"%s","time":%d,"action":"Serve","parameters":[],"sent":[%s],"changed":{"hits":%d}}
+        """
+                .formatted(host, hits, ball(to, hits), hits);
+    }
+
+    private static String hit(String host, String from, int number, int hits) {
+        return """
+        {"host":"%s","time":%d,"action":"Hit","parameters":[],"received":%s,"sent":[%s],"changed":{"hits":%d}}
+        """
+                .formatted(host, hits, ball(from, number), ball(from, hits), hits);
+    }
+
+    private static String ball(String host, int number) {
+        return "{\"host\":\"%s\",\"message\":{\"#\":\"Ball\",\"number\":%d}}"
+                .formatted(host, number);
+    }
+
+    private LogReplayer follower(Memory memory) throws IOException {
+        begin("player0", 0);
+        assertTrue(Logs.growing(folder, ENDING, 2).isEmpty());
+        begin("player1", 0);
+        return Logs.growing(folder, ENDING, 2).orElseThrow().follower(rally(), memory);
+    }
+
+    private static void agrees(int steps, LogReplayer follower) throws IOException {
+        assertEquals(Optional.empty(), follower.follow(100));
+        assertEquals(steps, follower.extent().steps());
+        assertTrue(follower.isLevel());
+    }
+
+    private ConformanceResult conform(Instance instance, String steps) throws IOException {
+        Files.deleteIfExists(folder.resolve("player0" + ENDING));
+        begin("player0", 0);
+        write("player0", steps);
+        try (var logs = new Logs(folder, ENDING)) {
+            return logs.follow(instance);
+        }
+    }
+
+    @Test
+    void rejectsLogsWithoutStepsOrWithUnreadableCompleteLines() throws IOException {
+        var step = serve("player0", "player1", 1);
+        for (var text : List.of("", "oops\n", step + "oops\n", step + "{\"a\n", step + "{oops}")) {
+            assertThrows(UnreadableLogException.class, () -> conform(rally(), text), text);
+        }
+        for (int end = 0; end < step.length() - 1; end++) {
+            assertEquals(1, conform(rally(), step + step.substring(0, end)).extent().steps());
+        }
+    }
+
+    /// Counts numbered requests.
+    static final class Service implements Protocol<Rally.Bounds> {
+        record Player(int hits) {}
+
+        record Fan() {}
+
+        record Request(long number, String text) implements Message {}
+
+        record Reply(long number, String text) implements Message {}
+
+        @Override
+        public Setup setup(Rally.Bounds bounds) {
+            return new Setup()
+                    .hosts(Service.Player.class, 1, _ -> Outcome.to(new Service.Player(0)))
+                    .hosts(Service.Fan.class, 1, _ -> Outcome.to(new Service.Fan()))
+                    .clients(Service.Fan.class, Request.class, Reply.class)
+                    .over(Network.UNORDERED);
+        }
+
+        record Count() implements Receive<Service.Player, Request> {
+            @Override
+            public Outcome<Service.Player> step(Service.Player self, Packet<Request> in, Local at) {
+                return to(new Service.Player(self.hits + 1));
+            }
+        }
+    }
+
+    private boolean permits(Network network, int first, int second) throws IOException {
+        var line =
+"""
+{"host":"player0","time":1,"action":"Count","parameters":[],"received":{"host":"fan77","message":{"#":"Request","number":%d,"text":""}},"sent":[],"changed":{"hits":%d}}
+""";
+        var instance = Model.of(Service.class).within(Map.of(), Optional.of(network));
+        return conform(instance, line.formatted(first, 1) + line.formatted(second, 2))
+                instanceof ConformanceResult.Agrees;
+    }
+
+    @Test
+    void clientRequestsObeyTheNetworkGuarantees() throws IOException {
+        assertFalse(permits(Network.UNORDERED, 1, 1));
+        assertTrue(permits(Network.UNORDERED_DUPLICATING, 1, 1));
+        assertTrue(permits(Network.UNORDERED, 2, 1));
+        assertFalse(permits(Network.ORDERED, 2, 1));
+        assertTrue(permits(Network.ORDERED, 1, 2));
+    }
+
+    @Test
+    void followsWhatIsWrittenMeanwhile() throws IOException {
+        var follower = follower(ALL);
+        agrees(0, follower);
+        write("player0", serve("player0", "player1", 1));
+        agrees(1, follower);
+        var next = hit("player1", "player0", 1, 1);
+        write("player1", next.substring(0, 40));
+        agrees(1, follower);
+        write("player1", next.substring(40));
+        agrees(2, follower);
+        assertEquals(Optional.empty(), follower.follow(1));
+    }
+
+    @Test
+    void aHostThatWasKilledWhileItWroteGoesOn() throws IOException {
+        var follower = follower(ALL);
+        write("player0", serve("player0", "player1", 1).substring(0, 40) + "\n");
+        agrees(0, follower);
+        begin("player0", 0);
+        write("player0", serve("player0", "player1", 1));
+        agrees(1, follower);
+    }
+
+    @Test
+    void aPacketThatNobodySentIsADifference() throws IOException {
+        var follower = follower(ALL);
+        write("player1", hit("player1", "player0", 1, 1));
+        assertInstanceOf(ConformanceResult.Differs.class, follower.follow(100).orElseThrow());
+    }
+
+    @Test
+    void clientsThatAreProgramsJoin() throws IOException {
+        var follower = follower(ALL);
+        write("player1", hit("player1", "fan123456", 7, 1));
+        agrees(1, follower);
+        var recent = follower.recent();
+        var fan = new HostId("fan", 123_456);
+        assertEquals(
+                List.of("player0", "player1", "fan0", "fan123456"),
+                recent.instance().hosts().stream().map(HostId::toString).toList());
+        assertEquals(fan, recent.trace().last().network().getFirst().source());
+        assertEquals(2, recent.outline(List.of(1)).last().hosts().size());
+    }
+
+    @Test
+    void asksTheClaimsUntilOneIsFalse() throws IOException {
+        var follower = follower(ALL);
+        for (int hits = 1; hits < 5; hits++) {
+            write("player0", serve("player0", "player1", hits));
+        }
+        var answer = follower.follow(100);
+        while (answer.isEmpty()) {
+            // The state is asked of as soon as that takes no more than half of the time.
+            answer = follower.follow(100);
+        }
+        var wrong = assertInstanceOf(ConformanceResult.Violated.class, answer.get());
+        assertEquals("FewHits", wrong.violation().property());
+        assertEquals(4, wrong.way().trace().transitions().size());
+    }
+
+    @Test
+    void remembersNoMoreThanItMay() throws IOException {
+        var follower = follower(new Memory(2, 1));
+        for (int hits = 1; hits < 4; hits++) {
+            write("player0", serve("player0", "player1", hits));
+        }
+        // No false alarm for the packets that it has forgotten, neither as a claim nor as a
+        // difference.
+        agrees(3, follower);
+        write("player1", hit("player1", "player0", 1, 1));
+        agrees(4, follower);
+        assertTrue(follower.forgets());
+        var recent = follower.recent();
+        assertEquals(2, recent.size());
+        assertEquals(2, recent.leftOut());
+        assertEquals(List.of(3, 1), hits(recent));
+        assertFalse(recent.trace().last().network().isEmpty());
+    }
+
+    private static List<Integer> hits(RecentSteps recent) {
+        return recent.trace().last().hosts().stream()
+                .map(At::state)
+                .filter(Rally.Player.class::isInstance)
+                .map(state -> ((Rally.Player) state).hits())
+                .toList();
+    }
+}

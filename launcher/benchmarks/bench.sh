@@ -1,0 +1,311 @@
+#!/usr/bin/env bash
+# Compares Ironwright's end-to-end run time with SPIN and with the machine's random memory read rate.
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores]
+# --only        runs only the workloads whose name contains NAME
+# --repeat      runs per workload; medians are printed (default: 3)
+# --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
+# --write       puts the table into docs/benchmarks.md
+# --large       instead: throughput and cache memory of the large IronRSL and IronKV models, SECONDS each
+# --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
+# --servers     instead: generated servers and MicroRaft; 5 minutes
+# --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
+# --start       instead: start-up time of the window and of "list", median of ten; needs no display
+# --tuples      instead: incremental against exhaustive invariant evaluation
+# --allocation  instead: JMH on the hot loop with the allocation profiler
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+root=$(cd "$here/../.." && pwd)
+. "$root/.mvn/find-jdk.sh"
+
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start=''
+while [ $# -gt 0 ]; do
+  case $1 in
+  --only) only=$2 && shift ;;
+  --repeat) repeat=$2 && shift ;;
+  --peers) shift ;; # was needed for SPIN
+  --tlc) tlc=$2 && shift ;;
+  --growth) growth=$2 && shift ;;
+  --write) write=yes ;;
+  --allocation) allocation=yes ;;
+  --tuples) tuples=yes ;;
+  --servers) servers=yes ;;
+  --stores) stores=yes ;;
+  --start) start=yes ;;
+  --large) large=$2 && shift ;;
+  -h | --help) sed -n '2,14s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  esac
+  shift
+done
+
+say() { printf '%s\n' "$*" >&2; }
+
+# Puts the table on standard input into the page, between the marks of this name.
+put() {
+  page=$root/docs/benchmarks.md
+  awk -v report=/dev/stdin -v mark="<!-- $1 -->" -v end="<!-- end $1 -->" '
+    $0 == mark {print; while ((getline line < report) > 0) print line; skip = 1}
+    $0 == end {skip = 0}
+    !skip && $0 != mark {print}' "$page" >"$work/page"
+  cp "$work/page" "$page"
+}
+
+machine() {
+  echo "on $(date +%F), $(nproc) cores, load $(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo '?') afterwards,"
+  echo "$("$JAVA_HOME/bin/java" -version 2>&1 | sed -n 3p | sed 's/^ *//'), commit $(git -C "$root" rev-parse --short HEAD 2>/dev/null || echo none)."
+}
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+if [ -n "$start" ]; then
+  "$root/ironwright" list >"$work/list"
+  middle() { sort -n | sed -n 5p; }
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    IRONWRIGHT_JAVA_OPTS="-Dglass.platform=Headless -Dprism.order=sw -Dironwright.closes=true -Duser.home=$work" \
+      "$root/ironwright" 2>&1 | sed -n 's/^Drawn after \([0-9]*\) ms.$/\1/p' >>"$work/drawn"
+  done
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    begun=$(date +%s%3N)
+    "$root/ironwright" list >"$work/list"
+    echo $(($(date +%s%3N) - begun)) >>"$work/listed"
+  done
+  echo "The window with its library is drawn after $(middle <"$work/drawn") ms, and \"list\" takes $(middle <"$work/listed") ms, $(machine)"
+  exit
+fi
+
+if [ -n "$allocation$tuples$large$servers$stores" ]; then
+  say "Building the benchmarks …"
+  "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl launcher/benchmarks -am package \
+    dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
+fi
+
+if [ -n "$tuples" ]; then
+  {
+    echo '| model | distinct | tuples evaluated | without cache | factor | seconds | without cache | factor |'
+    echo '|---|---|---|---|---|---|---|---|'
+    for model in 'two-phase-commit resourceManagers=7' paxos 'lock-ring hosts=3 epochs=5'; do
+      # shellcheck disable=SC2086
+      "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+        dev.ironwright.invariants.claims.Incremental $model
+    done
+    echo
+    echo "State invariants, one worker. Measured with \`./ironwright bench --tuples\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put tuples <"$work/report"
+  exit
+fi
+
+if [ -n "$large" ]; then
+  {
+    echo '| model | distinct | generated | depth | ended | seconds | distinct/s | generated/s | host steps | states per host step | tables |'
+    echo '|---|---|---|---|---|---|---|---|---|---|---|'
+    for model in iron-rsl:large iron-kv:large; do
+      "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx16g -XX:+UseTransparentHugePages \
+        -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+        dev.ironwright.benchmarks.Larger "$large" 2 "$model"
+    done
+    echo
+    echo "Two workers, at most $large s each. Measured with \`./ironwright bench --large $large\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put large <"$work/report"
+  exit
+fi
+
+if [ -n "$stores" ]; then
+  for program in redis-server redis-cli redis-benchmark etcd; do
+    command -v $program >/dev/null || { say "$program was not found. Install it and add it to the PATH."; exit 2; }
+  done
+  {
+    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
+      -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+      dev.ironwright.benchmarks.servers.StoreComparison "$here/target/servers"
+    echo
+    echo "$(redis-server --version | cut -d' ' -f1-3), $(etcd --version | sed -n 1p). Measured with \`./ironwright bench --stores\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put stores <"$work/report"
+  exit
+fi
+
+if [ -n "$servers" ]; then
+  {
+    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
+      -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+      dev.ironwright.benchmarks.servers.ServerSpeed "$here/target/servers" "$work/json"
+    echo
+    echo "Three processes on loopback. Measured with \`./ironwright bench --servers\`"
+    machine
+  } >"$work/report"
+  cat "$work/report" "$work/json"
+  [ -z "$write" ] || put servers <"$work/report"
+  exit
+fi
+
+if [ -n "$growth" ]; then
+  "$root/ironwright" list >/dev/null
+  {
+    "$here/growth.sh" "$growth" "$root/docs/benchmarks-growth.svg"
+    echo
+    echo "Two workers, \`--property Consistent\`; one run each, excluding JVM start-up. Measured with \`./ironwright bench --growth $growth\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put growth <"$work/report"
+  exit
+fi
+
+if [ -n "$allocation" ]; then
+  exec "$JAVA_HOME/bin/java" -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+    org.openjdk.jmh.Main HotLoop -prof gc -f 1 -wi 3 -i 5 -w 1 -r 1
+fi
+
+# name|arguments|distinct|generated|model for SPIN, with its parameters
+workloads='two-phase-commit 7|two-phase-commit --set resourceManagers=7 --property Consistent|296448|2744706|two-phase-commit
+two-phase-commit 8|two-phase-commit --set resourceManagers=8 --property Consistent|1745408|18507778|two-phase-commit -DN=8
+two-phase-commit 9|two-phase-commit --set resourceManagers=9 --property Consistent|10340352|123558402|two-phase-commit -DN=9
+paxos-votes 2,2|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=2|185369||paxos-votes
+paxos-votes 2,3|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=3|8220065||paxos-votes -DBALLOTS=4
+lock-ring 3,9,2,2|lock-ring --set hosts=3 --set epochs=9 --set locks=2 --set reach=2|1042441|2082841|lock-ring -DEPOCHS=9 -DLOCKS=2 -DREACH=2
+lock-ring 3,6,5,1|lock-ring --set hosts=3 --set epochs=6 --set locks=5 --set reach=1|161051|732051|lock-ring -DEPOCHS=6 -DLOCKS=5 -DREACH=1
+lamport-mutex 3,8|lamport-mutex --set lastTime=8|2763329|9516436|lamport-mutex -DLAST=8
+ring-buffer 3,3,5,120|ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120|1183967|5450671|ring-buffer -DWRITERS=3 -DREADERS=3 -DSIZE=5 -DNUMBERS=120
+raft|raft|2180849|16637992|
+viewstamped-replication|viewstamped-replication|2192025|15500053|'
+
+number() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p"; }
+
+# the median of each of the first three words of the lines of a file
+medians() {
+  for column in 1 2 3; do
+    awk -v c=$column '{print $c}' "$1" | sort -g | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'
+  done | paste -sd ' '
+}
+
+# wall time, CPU time and peak MiB of the last timed command
+cost() { tail -n 1 "$work/cost" | awk '{printf "%s %.2f %d\n", $1, $2 + $3, $4 / 1024}'; }
+
+ours() { # workers, file, distinct, generated, arguments
+  workers=$1 into=$2 wanted=$3 generated=$4
+  shift 4
+  /usr/bin/time -o "$work/cost" -f '%e %U %S %M' \
+    "$root/ironwright" check "$@" --workers "$workers" --format json >"$work/out" 2>"$work/err" || {
+    cat "$work/err" >&2
+    exit 1
+  }
+  found=$(number distinctStates <"$work/out")
+  made=$(number generatedStates <"$work/out")
+  if [ "$found" != "$wanted" ] || [ "${generated:-$made}" != "$made" ]; then
+    say "Wrong state count for $*: $found distinct (expected $wanted), $made generated (expected ${generated:-any})."
+    exit 1
+  fi
+  cost >>"$into"
+}
+
+compile_spin() { # model, parameters
+  mkdir -p "$work/spin"
+  (cd "$work/spin" && spin -a "${@:2}" "$here/spin/$1.pml" >/dev/null &&
+    gcc -O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOCLAIM -DMEMLIM=20000 -o pan pan.c)
+}
+
+spin_takes() { # file, distinct
+  (cd "$work/spin" && /usr/bin/time -o "$work/cost" -f '%e %U %S %M' ./pan -m100000 -E) >"$work/out" 2>&1
+  found=$(sed -n 's/^ *\([0-9.e+]*\) states, stored.*/\1/p' "$work/out" | awk 'NR == 1 {printf "%d", $1}')
+  # lock-ring has one more, before its start
+  if [ "$((found - $2))" != 0 ] && [ "$((found - $2))" != 1 ]; then
+    say "SPIN found $found distinct states, but $2 were expected."
+    exit 1
+  fi
+  cost >>"$1"
+}
+
+tlc() { # resource managers, file
+  printf 'CONSTANT N = %d\nINIT Init\nNEXT Next\nINVARIANT Consistent\nCHECK_DEADLOCK FALSE\n' "$1" >"$work/tlc.cfg"
+  cp "$here/tlc/TwoPhaseCommit.tla" "$work"
+  (cd "$work" && /usr/bin/time -o cost -f '%e %U %S %M' "$JAVA_HOME/bin/java" -XX:+UseParallelGC -cp "$tlc" tlc2.TLC \
+    -workers 2 -metadir states -config tlc.cfg TwoPhaseCommit.tla) >"$work/out" || {
+    cat "$work/out" >&2
+    exit 1
+  }
+  cost >>"$2"
+}
+
+reads() { # words, threads
+  "$JAVA_HOME/bin/java" -Xms1g -XX:+UseSerialGC -XX:+UseTransparentHugePages \
+    "$here/src/main/java/dev/ironwright/benchmarks/RandomReads.java" "$1" "$2"
+}
+
+"$root/ironwright" list >/dev/null # builds what is missing
+with_spin=''
+if command -v spin >/dev/null && command -v gcc >/dev/null; then with_spin=yes; else
+  say "Skipping SPIN. Install spin and gcc to include it."
+fi
+
+table=$work/table
+{
+  echo '| workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | SPIN exact | SPIN / 1 worker | SPIN / 2 workers | CPU, 1 worker | CPU, SPIN | TLC, 2 workers | TLC / 2 workers | of random reads | peak, 1 worker | peak, SPIN |'
+  echo '|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|'
+} >"$table"
+
+ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
+
+while IFS='|' read -r name arguments distinct generated model; do
+  case $name in *"$only"*) ;; *) continue ;; esac
+  say "$name …"
+  rm -f "$work"/[1234]
+  words=1024
+  while [ $((words * 3 / 4)) -lt "$distinct" ]; do words=$((words * 2)); done
+  [ -n "$with_spin" ] || model=''
+  # shellcheck disable=SC2086 # the model and its parameters, and the arguments, are words
+  [ -z "$model" ] || compile_spin $model
+  for _ in $(seq "$repeat"); do
+    # shellcheck disable=SC2086
+    ours 1 "$work/1" "$distinct" "$generated" $arguments
+    made=$(number generatedStates <"$work/out")
+    echo "$(number seconds <"$work/out") 0 0" >>"$work/4"
+    [ -z "$model" ] || spin_takes "$work/3" "$distinct"
+    # shellcheck disable=SC2086
+    ours 2 "$work/2" "$distinct" "$generated" $arguments
+    reads "$words" 1 >>"$work/reads.$words"
+  done
+  read -r one busy mib < <(medians "$work/1")
+  read -r two _ < <(medians "$work/2")
+  read -r inside _ < <(medians "$work/4")
+  read -r rate _ < <(medians "$work/reads.$words")
+  beside='– | – | –' spun='–' peak='–' slower='– | –'
+  if [ -n "$model" ]; then
+    read -r seconds spun peak < <(medians "$work/3")
+    beside="$seconds s | $(ratio "$seconds" "$one") | $(ratio "$seconds" "$two")"
+    spun="$spun s" peak="$peak MiB"
+  fi
+  case $tlc:$name in
+  :*) ;;
+  *:'two-phase-commit '[78])
+    rm -f "$work/5"
+    tlc "${name##* }" "$work/5"
+    read -r slow _ <"$work/5"
+    slower="$slow s | $(ratio "$slow" "$two")"
+    ;;
+  esac
+  reads=$(awk -v g="$made" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
+  speed=$(awk -v d="$distinct" -v t="$two" 'BEGIN {printf "%.2f M", d / t / 1e6}')
+  echo "| $name | $distinct | $one s | $two s | $(ratio "$one" "$two") | $speed | $beside | $busy s | $spun | $slower | $reads | $mib MiB | $peak |" \
+    >>"$table"
+done <<<"$workloads"
+
+{
+  cat "$table"
+  echo
+  echo "Medians of $repeat alternating runs (TLC: one run), including JVM start-up."
+  echo
+  [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
+  echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times\`"
+  machine
+} >"$work/report"
+cat "$work/report"
+[ -z "$write" ] || put table <"$work/report"

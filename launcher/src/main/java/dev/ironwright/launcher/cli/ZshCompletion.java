@@ -1,0 +1,87 @@
+package dev.ironwright.launcher.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Generates the completion script for zsh, which cannot run picocli's bash script.
+record ZshCompletion(Map<String, CommandSpec> commands) {
+
+    private static final List<String> END =
+            List.of(
+                    "  esac",
+                    "}",
+                    "if [[ ${funcstack[1]-} == _ironwright ]]; then",
+                    "  _ironwright \"$@\"",
+                    "else",
+                    "  (( ${+functions[compdef]} )) || { autoload -Uz compinit && compinit }",
+                    "  compdef _ironwright ironwright",
+                    "fi");
+
+    List<String> lines() {
+        var lines = new ArrayList<>(List.of("#compdef ironwright", "_ironwright() {"));
+        lines.add("  local -a commands=(");
+        commands.forEach((name, spec) ->
+                lines.add("    " + quoted(name + ":" + spec.usageMessage().description()[0])));
+        lines.add("  )");
+        lines.add("  if (( CURRENT == 2 )); then _describe command commands; return; fi");
+        lines.add("  shift words; (( CURRENT-- ))");
+        lines.add("  case $words[1] in");
+        commands.forEach((name, spec) -> {
+            lines.add("  " + name + ") _arguments " + arguments(spec) + " ;;");
+        });
+        lines.addAll(END);
+        return lines;
+    }
+
+    private static String arguments(CommandSpec spec) {
+        var arguments = new ArrayList<String>();
+        for (var option : spec.options()) {
+            if (!option.hidden()) {
+                arguments.add(option(option));
+            }
+        }
+        spec.positionalParameters().forEach(parameter -> arguments.add(parameter(parameter)));
+        return arguments.stream().map(ZshCompletion::quoted).collect(joining(" "));
+    }
+
+    private static String option(OptionSpec option) {
+        var repeated = option.isMultiValue() ? "*" : "";
+        var description = "[" + escaped(String.join(" ", option.description())) + "]";
+        if (option.arity().max() == 0) {
+            return repeated + option.longestName() + description;
+        }
+        var values = option.completionCandidates();
+        var label = option.paramLabel();
+        var files = label.startsWith("FILE") || label.equals("DIR") ? "_files" : " ";
+        return "%s%s=%s:%s:%s"
+                .formatted(
+                        repeated,
+                        option.longestName(),
+                        description,
+                        escaped(label),
+                        values == null ? files : "(" + String.join(" ", values) + ")");
+    }
+
+    /// Words, or a file where the shell finds one.
+    private static String parameter(PositionalParamSpec parameter) {
+        var words = parameter.completionCandidates();
+        var add = words == null ? "" : "compadd -- " + String.join(" ", words) + "; ";
+        var files = parameter.paramLabel().contains("|") ? "" : "_files ";
+        return "*:" + escaped(parameter.paramLabel()) + ":{ " + add + files + "}";
+    }
+
+    private static String escaped(String text) {
+        return text.replaceAll("[\\\\:\\[\\]]", "\\\\$0");
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,47 @@
+package dev.ironwright.launcher.cli.analysis;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.invariants.mutation.Trial;
+import dev.ironwright.invariants.report.Words;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// The mutants saved by `mutate --save`, and the mutant assigned to each student.
+record SavedMutants(Path folder, List<Trial> mutants, Map<String, Trial> students) {
+
+    String words() {
+        if (mutants.isEmpty()) {
+            return "No mutants were saved, because none had the selected outcome. Select"
+                    + " another with --fate.";
+        }
+        var words =
+                "Saved %s in %s. Check the first with ./ironwright check %s:%s."
+                        .formatted(
+                                Words.count(mutants.size(), "mutant"),
+                                folder,
+                                folder,
+                                MutantWriter.name(mutants.getFirst()));
+        return students.isEmpty()
+                ? words
+                : words
+                        + (" Wrote a jar for each of %s; students.csv lists the assigned"
+                                        + " mutants.")
+                                .formatted(Words.count(students.size(), "student"));
+    }
+
+    JsonObject json() {
+        var json = new JsonObject();
+        json.addProperty("folder", folder.toString());
+        var ids = new JsonArray();
+        mutants.forEach(each -> ids.add(each.mutant().id()));
+        json.add("mutants", ids);
+        var all = new JsonObject();
+        students.forEach((name, each) -> all.addProperty(name, each.mutant().id()));
+        json.add("students", all);
+        return json;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.ironwright.launcher.cli.check;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.ViolationJson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Exports the additional violations found by `check --keep-going`.
+record AdditionalViolations(Ready ready, Report report) {
+
+    /// All that breaks, the first included, for programs; empty when the search ended with it.
+    JsonArray json() {
+        var json = new JsonArray();
+        if (report.plan().keepsGoing()) {
+            Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
+                    .filter(each -> each.verdict().counterexample().isPresent())
+                    .map(each -> ViolationJson.of(each, ready.trace(each.verdict())))
+                    .forEach(json::add);
+        }
+        return json;
+    }
+
+    /// Writes the trace of each finding after the first to a file beside that of the first.
+    ///
+    /// @return what became of them
+    List<TraceFile.Written> write(TraceFile first, Console console) {
+        var written = new ArrayList<TraceFile.Written>();
+        for (var verdict : report.remarks().further()) {
+            Optional<JsonObject> trace = ready.trace(verdict);
+            if (trace.isPresent()) {
+                written.add(first.beside(name(verdict)).write(trace, console));
+            }
+        }
+        return written;
+    }
+
+    private static String name(Verdict verdict) {
+        return switch (verdict) {
+            case Verdict.Violated violated -> violated.property();
+            case Verdict.NotLive live -> live.property();
+            case Verdict.BrokenLink chain -> chain.property();
+            case Verdict.Deadlock _,
+                    Verdict.Failed _,
+                    Verdict.Holds _,
+                    Verdict.HoldsWithin _,
+                    Verdict.Unreached _ ->
+                    verdict.label();
+        };
+    }
+}

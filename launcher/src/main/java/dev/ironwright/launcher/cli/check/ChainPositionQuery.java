@@ -1,0 +1,47 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.invariants.liveness.ChainProgress;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.trace.StartState;
+import dev.ironwright.launcher.cli.trace.TraceCommand;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.ChainPositionJson;
+import dev.ironwright.launcher.text.ChainPositionText;
+import dev.ironwright.protocols.Chain;
+
+/// Implements `liveness --at`, which shows a saved trace's progress along liveness proof
+/// chains.
+record ChainPositionQuery(ParsedOptions given, Console console) {
+
+    ExitCode tell() {
+        var at = StartState.parse(given.text("--at").orElseThrow());
+        var spec = given.parameter(0).orElseThrow();
+        var choice = TraceCommand.choice(spec, at.stored(), given);
+        var ready = choice.about(given.all("--property")).load();
+        refuseWithoutChain(ready);
+        var states = at.execution(ready.instance()).states();
+        int first = at.number().orElse(1);
+        var asked = states.subList(first - 1, states.size());
+        var courses = new ChainProgress(ready.instance()).along(asked);
+        if (given.format() == Format.JSON) {
+            var json = ChainPositionJson.of(spec, ready.instance(), courses, first);
+            console.say(json.toString());
+        } else {
+            console.say(
+                    new ChainPositionText(ready.instance(), console.ink()).lines(courses, first));
+        }
+        return ExitCode.OK;
+    }
+
+    private static void refuseWithoutChain(Ready ready) {
+        if (ready.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
+            throw Failure.refused(
+                    "no liveness proof chain is enabled with these bounds in " + ready.spec(),
+                    "Add a Chain claim, or enable one with a bound such as" + " --set fair=true.");
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.explorer.Checkpoints;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.ModelChoice;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.model.Instance;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The parsed arguments of the `check` and `liveness` commands.
+///
+/// @param again a command line that repeats the check
+public record CheckArguments(
+        ModelChoice choice,
+        Plan plan,
+        Optional<Expectation> expectation,
+        TraceFile trace,
+        String again) {
+
+    public static CheckArguments of(ParsedOptions options) {
+        var choice = ModelChoice.of(options);
+        return new CheckArguments(
+                choice,
+                options.search().plan(),
+                options.text("--expect").map(Expectation::of),
+                TraceFile.of(options),
+                again("check", choice, options));
+    }
+
+    /// Parses the arguments of `liveness`, which treats a deadlock as infinite stuttering.
+    static CheckArguments ofLiveness(ParsedOptions options) {
+        var choice = ModelChoice.of(options);
+        return new CheckArguments(
+                choice,
+                options.search().plan().withDeadlock(false).withSymmetry(Plan.Symmetry.OFF),
+                options.text("--expect").map(Expectation::of),
+                TraceFile.of(options),
+                again("liveness", choice, options));
+    }
+
+    public CheckArguments resuming(Path folder, List<String> words, ParsedOptions options) {
+        var saved = new Checkpoints(folder, every(options), Checkpoints.Origin.SAVED, words);
+        return keeping(saved);
+    }
+
+    /// Discards an incompatible checkpoint, and restarts in its folder.
+    public CheckArguments beginningAnew(Path folder, List<String> words, ParsedOptions options) {
+        CheckpointFolder.discard(folder);
+        return keeping(new Checkpoints(folder, every(options), Checkpoints.Origin.ANEW, words));
+    }
+
+    CheckArguments within(Duration left) {
+        return new CheckArguments(choice, plan.withMaxTime(left), expectation, trace, again);
+    }
+
+    private CheckArguments keeping(Checkpoints checkpoints) {
+        var saved = SearchOptions.saved(plan, checkpoints);
+        return new CheckArguments(choice, saved, expectation, trace, again);
+    }
+
+    /// Applies `--checkpoint`, if given.
+    CheckArguments saving(ParsedOptions options) {
+        if (options.has("--every") && !options.has("--checkpoint")) {
+            throw Failure.refused("--every needs --checkpoint DIR");
+        }
+        ClusterProcess.refuseWithoutFolder(options);
+        return options.text("--checkpoint")
+                .map(folder ->
+                        keeping(
+                                new Checkpoints(
+                                        Path.of(folder),
+                                        every(options),
+                                        Checkpoints.Origin.ANEW,
+                                        CheckpointArguments.words(options))))
+                .orElse(this);
+    }
+
+    /// Deletes an existing checkpoint before a new search if `--force` was given.
+    void discardForced(ParsedOptions options) {
+        plan.storage()
+                .checkpoints()
+                .filter(saved -> saved.origin() == Checkpoints.Origin.ANEW)
+                .filter(_ -> OutputFile.isForced(options))
+                .ifPresent(saved -> CheckpointFolder.discard(saved.folder()));
+    }
+
+    void noteLostCheckpoint(Console console) {
+        plan.storage()
+                .checkpoints()
+                .map(Checkpoints::folder)
+                .filter(folder -> !Files.exists(folder.resolve("manifest")))
+                .ifPresent(folder ->
+                        console.note(
+                                "The search cannot be resumed, because its checkpoint"
+                                        + " folder was deleted: "
+                                        + folder));
+    }
+
+    private static Duration every(ParsedOptions options) {
+        return options.time("--every").orElse(Duration.ofMinutes(5));
+    }
+
+    void refuseUndeclaredSymmetry(Instance instance) {
+        if (plan.symmetry() == Plan.Symmetry.ON && instance.setup().symmetries().isEmpty()) {
+            throw Failure.refused(
+                    "--symmetry on cannot be used, because %s declares no symmetry"
+                            .formatted(choice.spec()),
+                    "Omit the option, or declare interchangeable hosts or"
+                            + " values with .symmetric(…).");
+        }
+    }
+
+    private static String again(String command, ModelChoice choice, ParsedOptions options) {
+        return new CommandLineBuilder(command)
+                .parameter(choice.spec())
+                .classPath(choice.classPath())
+                .settings(choice.settings())
+                .all("--property", choice.properties())
+                .options(options.search().withoutCheckpoint().flags())
+                .toString();
+    }
+}

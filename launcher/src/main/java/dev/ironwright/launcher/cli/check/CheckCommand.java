@@ -1,0 +1,222 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.invariants.report.Expectation;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.cli.common.TimeLimit;
+import dev.ironwright.launcher.cli.trace.ScenarioFile;
+import dev.ironwright.launcher.cli.trace.StartState;
+import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.console.Console;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The `check` command, which checks a model's claims in every reachable state.
+public final class CheckCommand implements Command {
+
+    static final String SUMMARY =
+            "Model-checks a protocol: checks its claims in every state within the bounds.";
+
+    @Override
+    public CommandSpec spec() {
+        var options =
+                Options.list(
+                        Options.set(),
+                        Options.property(),
+                        Options.network(),
+                        Options.deadlock(),
+                        Options.choice(
+                                "--symmetry",
+                                List.of("auto", "on", "off"),
+                                "symmetry reduction: merges states that differ only by",
+                                "swapping interchangeable hosts or values;",
+                                "auto: enabled for large models that declare symmetry"),
+                        Options.search(),
+                        Options.value(
+                                "--goal",
+                                "NAME",
+                                "only searches for a shortest trace to this goal"),
+                        Options.from(),
+                        Options.choice(
+                                "--por",
+                                List.of("auto", "on", "off"),
+                                "partial-order reduction: prunes redundant interleavings;",
+                                "auto: enabled for large models"),
+                        Options.workers(),
+                        Options.value("--max-depth", "N", "limits the search depth to N"),
+                        Options.value("--max-states", "N", "stops after N distinct states"),
+                        Options.value(
+                                "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                        Options.choice(
+                                "--expect",
+                                Expectation.labels(),
+                                "exits with status 0 if this is the verdict, otherwise 19;",
+                                "violated:NAME also specifies the claim"),
+                        Options.choice(
+                                "--format",
+                                List.of("text", "json", "junit", "sarif"),
+                                "json: prints a single JSON object to standard output;",
+                                "junit, sarif: a report for continuous integration"),
+                        Options.trace(),
+                        Options.scenario("writes the counterexample as a scenario to edit"),
+                        OutputFile.forceOption(),
+                        Options.flag(
+                                "--keep-going", "reports a counterexample to every violated claim"),
+                        Options.flag(
+                                "--coverage", "prints which actions and claims were exercised"),
+                        Options.value(
+                                "--cluster",
+                                "MASTER",
+                                "searches on Apache Spark: local[2], spark://HOST:7077"));
+        return Options.spec(
+                        SUMMARY,
+                        Options.withStorage(options),
+                        List.of(
+                                "check two-phase-commit --set resourceManagers=5",
+                                "check paxos:forgets-vote --expect violated --trace bug.itf.json",
+                                "check MyProtocol.java --max-time 60s --format json"))
+                .addPositional(Options.model());
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions given, Console console) {
+        if (ClusterProcess.isNeeded(given)) {
+            return new ClusterProcess(console).run("check", given);
+        }
+        return run(CheckArguments.of(given).saving(given), given, console);
+    }
+
+    public static ExitCode run(CheckArguments request, ParsedOptions given, Console console) {
+        request.trace().refuseBesideJson(given.format());
+        var limit = new TimeLimit(request.plan().maxTime());
+        var ready = load(request, limit, given, console);
+        if (ready.isEmpty()) {
+            return ExitCode.OK;
+        }
+        request.refuseUndeclaredSymmetry(ready.get().instance());
+        if (given.text("--goal").isPresent()) {
+            return new GoalSearch(request.within(limit.left()), ready.get(), given).run(console);
+        }
+        return check(new Run(request, ready.get(), limit, given), console);
+    }
+
+    /// The arguments, loaded model and time limit of one check.
+    record Run(CheckArguments request, Ready ready, TimeLimit patience, ParsedOptions given) {}
+
+    /// Runs the check, prints the result, and writes the requested files.
+    static ExitCode check(Run run, Console console) {
+        var request = run.request;
+        var ready = run.ready;
+        var kept = ScenarioFile.of(run.given);
+        request.expectation().ifPresent(e -> e.checkAgainst(ready.loaded().model()));
+        CheckpointArguments.announceRecheck(ready.instance(), request.plan(), console);
+        var output = output(run.given, console, request.trace());
+        output.begin(ready, request);
+        request.discardForced(run.given);
+        var found = search(run, console);
+        var report = found.report();
+        var trace = ready.trace(report.verdict());
+        var farthest = found.obstacles().stream().findFirst().map(ready::way);
+        var written = request.trace().write(trace.or(() -> farthest), console);
+        var others = new AdditionalViolations(ready, report).write(request.trace(), console);
+        var notes =
+                Stream.concat(Stream.of(written), others.stream())
+                        .flatMap(it -> it.note().stream());
+        output.end(ready, found, trace, notes.reduce((one, next) -> one + "\n  " + next));
+        request.noteLostCheckpoint(console);
+        var saved = kept.write(() -> counterexample(ready, request, report), console);
+        return Stream.concat(
+                        Stream.of(written.exit(), saved),
+                        others.stream().map(TraceFile.Written::exit))
+                .filter(code -> code != ExitCode.OK)
+                .findFirst()
+                .orElseGet(() -> ending(request, report.verdict(), console));
+    }
+
+    /// Searches for the remaining time, but reports the limit that the user specified.
+    private static LivenessReport search(Run run, Console console) {
+        var instance = run.ready.instance();
+        var from = StartState.of(run.given).map(it -> it.execution(instance));
+        var plan = run.request.within(run.patience.left()).plan();
+        var master = run.given.text(SearchOptions.CLUSTER);
+        var temporal = ModelWords.temporal(instance.model());
+        if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
+            var option = from.isPresent() ? "--from" : "--cluster";
+            throw Failure.refused(
+                    "%s does not support liveness claims: %s"
+                            .formatted(option, Words.list(temporal)),
+                    "Omit %s, or select other claims with --property.".formatted(option));
+        }
+        var found = TerminalRunner.of(new ModelCheck(instance, plan, from, master), console);
+        var asked = run.request.plan().withWorkers(found.report().plan().workers());
+        return found.withReport(found.report().withPlan(asked));
+    }
+
+    private static Optional<Scenario> counterexample(
+            Ready ready, CheckArguments request, Report report) {
+        return ScenarioFile.of(ready, report.verdict(), request.again());
+    }
+
+    /// Loads the model. Returns empty if it is invalid and `--expect error` was given.
+    private static Optional<Ready> load(
+            CheckArguments request, TimeLimit limit, ParsedOptions given, Console console) {
+        try {
+            return Optional.of(limit.load(request.choice()::load));
+        } catch (RuntimeException e) {
+            var failure = Failure.of(e);
+            var expected = request.expectation().map(Expectation::label).orElse("");
+            if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
+                new FailureReport(failure).tell(given.format(), given.parameter(0), console);
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static CheckOutput output(ParsedOptions given, Console console, TraceFile trace) {
+        if (given.format() == Format.JSON) {
+            return new CheckJsonOutput(console, given);
+        }
+        if (given.format().isReport()) {
+            return new CheckReportOutput(console, given.format());
+        }
+        return new CheckTextOutput(trace.isStandardOutput() ? console.aside() : console, given);
+    }
+
+    private static ExitCode ending(CheckArguments request, Verdict verdict, Console console) {
+        var found = ExitCode.of(verdict);
+        if (request.expectation().isEmpty() || found == ExitCode.INTERRUPTED) {
+            return found;
+        }
+        var expected = request.expectation().get();
+        if (expected.isMetBy(verdict)) {
+            return ExitCode.OK;
+        }
+        console.note(
+                LineWrapper.fold(
+                        "Expected the verdict %s, but found %s."
+                                .formatted(expected, Expectation.found(verdict)),
+                        "  "));
+        return ExitCode.UNEXPECTED;
+    }
+}

@@ -1,0 +1,216 @@
+package dev.ironwright.launcher.cli.check;
+
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Version;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.launcher.ci.Finding;
+import dev.ironwright.launcher.ci.Finding.Outcome;
+import dev.ironwright.launcher.ci.JUnitXml;
+import dev.ironwright.launcher.ci.SarifJson;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Prints a check's result as a JUnit XML or SARIF report, with one entry per claim.
+record CheckReportOutput(Console console, Format format) implements CheckOutput {
+
+    private static final String SEARCH = "search";
+
+    @Override
+    public void begin(Ready ready, CheckArguments request) {
+        ready.loaded().warnings().forEach(each -> console.note(each.render()));
+    }
+
+    @Override
+    public void end(
+            Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
+        note.ifPresent(console::note);
+        print(
+                format,
+                ready.spec(),
+                new Findings(ready, found).all(),
+                found.report().census().elapsed(),
+                console);
+    }
+
+    /// Prints that there was no check.
+    static void fail(Format format, String model, List<Finding> findings, Console console) {
+        print(format, model, findings, Duration.ZERO, console);
+    }
+
+    private static void print(
+            Format format, String model, List<Finding> findings, Duration time, Console console) {
+        console.say(
+                format == Format.JUNIT
+                        ? JUnitXml.of(model, findings, time)
+                        : SarifJson.of(Version.NUMBER, findings).toString());
+    }
+
+    /// Builds the report entries: one for each claim, and one for the search itself.
+    private record Findings(Ready ready, LivenessReport found) {
+
+        List<Finding> all() {
+            var report = found.report();
+            var wrong = new LinkedHashMap<String, Report>();
+            blame(report, wrong);
+            CheckDocument.further(report).forEach(each -> blame(each, wrong));
+            var all = new ArrayList<>(List.of(search(wrong)));
+            for (var claim : report.instance().model().claims()) {
+                if (!claim.is(Constraint.class) && !claim.is(Final.class)) {
+                    all.add(finding(claim, wrong));
+                }
+            }
+            return all;
+        }
+
+        /// Attributes a failure to its claim, or to the search if no claim caused it.
+        private static void blame(Report report, Map<String, Report> wrong) {
+            switch (report.verdict()) {
+                case Verdict.Violated violated -> wrong.putIfAbsent(violated.property(), report);
+                case Verdict.NotLive live -> wrong.putIfAbsent(live.property(), report);
+                case Verdict.BrokenLink chain -> wrong.putIfAbsent(chain.property(), report);
+                case Verdict.Unreached(var goals) ->
+                        goals.forEach(goal -> wrong.putIfAbsent(goal, report));
+                case Verdict.Deadlock _, Verdict.Failed _, Verdict.HoldsWithin _ ->
+                        wrong.putIfAbsent(SEARCH, report);
+                case Verdict.Holds _ -> {}
+            }
+        }
+
+        private Finding search(Map<String, Report> wrong) {
+            var report = wrong.get(SEARCH);
+            if (report == null) {
+                return found.report().exploredAll()
+                        ? Finding.of(SEARCH, Outcome.HOLDS, "")
+                        : Finding.of(
+                                SEARCH, Outcome.UNDECIDED, "The search stopped at a violation.");
+            }
+            var outcome =
+                    report.verdict() instanceof Verdict.Deadlock ? Outcome.FAILS : Outcome.ERROR;
+            var mistake =
+                    report.verdict() instanceof Verdict.Failed(var it, var _)
+                            ? ready.loaded().sources().locate(it.site())
+                            : Optional.<Span>empty();
+            return new Finding(
+                    SEARCH,
+                    outcome,
+                    "",
+                    sentence(report),
+                    detail(report.verdict()),
+                    mistake,
+                    mistake.isPresent() ? List.of() : steps(report.verdict()));
+        }
+
+        private Finding finding(ClaimType claim, Map<String, Report> wrong) {
+            var name = claim.name();
+            var sources = ready.loaded().sources();
+            var about = sources.doc(claim.record()).orElse("");
+            var place = sources.locate(claim.record());
+            var report = wrong.get(name);
+            if (report != null) {
+                var verdict = report.verdict();
+                return new Finding(
+                        name,
+                        Outcome.FAILS,
+                        about,
+                        sentence(report),
+                        detail(verdict),
+                        place,
+                        steps(verdict));
+            }
+            var outcome = outcome(name);
+            var message =
+                    switch (outcome) {
+                        case HOLDS, ERROR -> "";
+                        case FAILS ->
+                                "The claim is violated. Run check --property "
+                                        + name
+                                        + " to see the counterexample.";
+                        case UNDECIDED -> "Not decided: the search stopped early.";
+                    };
+            return new Finding(name, outcome, about, message, List.of(), place, List.of());
+        }
+
+        /// An incomplete search never yields `HOLDS` for an invariant.
+        private Outcome outcome(String claim) {
+            var answer =
+                    found.claims().stream()
+                            .filter(each -> each.claim().equals(claim))
+                            .map(ClaimResult::answer)
+                            .findFirst();
+            if (answer.isPresent()) {
+                return switch (answer.get()) {
+                    case LivenessVerdict.Holds _ -> Outcome.HOLDS;
+                    case LivenessVerdict.Evaded _, LivenessVerdict.Broken _ -> Outcome.FAILS;
+                    case LivenessVerdict.Undecided _ -> Outcome.UNDECIDED;
+                };
+            }
+            boolean decided =
+                    found.report().goals().containsKey(claim)
+                            || (found.report().exploredAll() && !found.undecided().contains(claim));
+            return decided ? Outcome.HOLDS : Outcome.UNDECIDED;
+        }
+
+        private static String sentence(Report report) {
+            return new VerdictSentence(report).all().toString();
+        }
+
+        private List<String> detail(Verdict verdict) {
+            return ready.story(verdict)
+                    .map(story -> new TraceText(AnsiStyle.NONE).lines(story))
+                    .orElse(List.of());
+        }
+
+        /// The steps that actions of the model take, as far as their source is known.
+        private List<Finding.Place> steps(Verdict verdict) {
+            var steps = new ArrayList<Finding.Place>();
+            verdict.counterexample()
+                    .ifPresent(trace ->
+                            trace.transitions().forEach(each -> place(each.step(), steps)));
+            return steps;
+        }
+
+        private void place(Step step, List<Finding.Place> steps) {
+            var who = step instanceof Step.Taken taken ? taken.host() + "  " : "";
+            action(step)
+                    .flatMap(action -> span(ready.loaded().sources(), action, who))
+                    .ifPresent(steps::add);
+        }
+
+        private static Optional<Finding.Place> span(Sources sources, Action<?> action, String who) {
+            return sources.locate(action.getClass())
+                    .map(span -> new Finding.Place(who + action.getClass().getSimpleName(), span));
+        }
+
+        private static Optional<Action<?>> action(Step step) {
+            return switch (step) {
+                case Step.Taken taken -> Optional.of(taken.action());
+                case Step.Shared shared -> Optional.of(shared.action());
+                case Step.Environmental _ -> Optional.empty();
+            };
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.ironwright.launcher.cli.check;
+
+import com.google.gson.JsonObject;
+
+import dev.ironwright.invariants.internal.check.CheckDocument;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.text.CoverageText;
+import dev.ironwright.launcher.text.HeaderText;
+
+import java.util.Optional;
+
+/// Prints a check's result as text: the counterexample, if any, followed by the verdict.
+record CheckTextOutput(Console console, ParsedOptions given) implements CheckOutput {
+
+    @Override
+    public void begin(Ready ready, CheckArguments request) {
+        console.say(
+                new HeaderText(console.ink())
+                        .header(ready.spec(), ready.instance(), request.again()));
+        ready.loaded().warnings().forEach(each -> console.note(each.render()));
+        console.say("");
+        console.out().flush();
+    }
+
+    @Override
+    public void end(
+            Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
+        var report = found.report();
+        var style = console.ink();
+        var coverage = new CoverageText(report, style);
+        if (given.has("--coverage")) {
+            console.say(coverage.lines());
+            console.say("");
+            console.say(coverage.totality());
+            console.say("");
+        }
+        var hint =
+                report.verdict()
+                        .counterexample()
+                        .map(_ ->
+                                "Save the trace with --trace bug.itf.json to replay it"
+                                        + " or open it in the window.");
+        var document = new CheckDocument(found, ready.loaded().sources(), given.has("--from"));
+        console.say(document.full().withNote(note.or(() -> hint)));
+    }
+}

@@ -1,0 +1,167 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.explorer.cluster.ClusterProvider;
+import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.protocols.internal.JavaCommand;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Runs a `--cluster` command in a child JVM that has Apache Spark on its class path. The
+/// default build excludes Spark, so it is downloaded on first use.
+public final class ClusterProcess {
+
+    private static final String MODULE = "explorer/cluster";
+
+    private static final String JAR = "ironwright/ironwright-cluster.jar";
+
+    /// The JDK packages that Spark accesses reflectively. Spark opens them for its own
+    /// executors.
+    private static final List<String> OPENED =
+            List.of(
+                    "java.lang",
+                    "java.lang.invoke",
+                    "java.lang.reflect",
+                    "java.io",
+                    "java.net",
+                    "java.nio",
+                    "java.util",
+                    "java.util.concurrent",
+                    "java.util.concurrent.atomic",
+                    "sun.nio.ch",
+                    "sun.nio.cs",
+                    "sun.util.calendar");
+
+    private final Console console;
+
+    public ClusterProcess(Console console) {
+        this.console = console;
+    }
+
+    /// Returns whether `--cluster` was given and this JVM lacks Spark.
+    public static boolean isNeeded(ParsedOptions given) {
+        return given.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
+    }
+
+    /// Refuses a search whose processes could not see each other's files.
+    static void refuseWithoutFolder(ParsedOptions given) {
+        var master = given.text(SearchOptions.CLUSTER);
+        if (master.isPresent() && given.has("--every")) {
+            throw Failure.refused(
+                    "--every cannot be combined with --cluster, which saves after every"
+                            + " search level; omit --every");
+        }
+        if (master.isPresent()
+                && !master.get().startsWith("local")
+                && !given.has(SearchOptions.CHECKPOINT)) {
+            throw Failure.refused(
+                    "a folder shared by all machines is required for --cluster " + master.get(),
+                    "Specify one with --checkpoint DIR.");
+        }
+    }
+
+    /// Runs the command there, and ends as it does.
+    public ExitCode run(String command, ParsedOptions given) {
+        var root = checkout();
+        if (!Files.exists(root.resolve(MODULE).resolve("pom.xml"))) {
+            throw Failure.refused(
+                    "--cluster requires Apache Spark, which this installation"
+                            + " does not include",
+                    "Use a checkout, or spark-submit: see docs/spark.md.");
+        }
+        try {
+            build(root);
+            return start(root, command, given);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.INTERRUPTED;
+        }
+    }
+
+    /// The folder of the checkout that this runs in, when it does: its jar is in `launcher/target/ironwright`.
+    private static Path checkout() {
+        return Path.of(System.getProperty("java.class.path"))
+                .toAbsolutePath()
+                .resolve("../../../..")
+                .normalize();
+    }
+
+    /// Builds the module when it is older than what this process runs.
+    private void build(Path root) throws IOException, InterruptedException {
+        var target = root.resolve(MODULE).resolve("target/spark");
+        var built = target.resolve(JAR);
+        var own = root.resolve("launcher/target/ironwright/stamp");
+        if (Files.exists(built)
+                && Files.exists(own)
+                && Files.getLastModifiedTime(built).compareTo(Files.getLastModifiedTime(own))
+                        >= 0) {
+            return;
+        }
+        console.note("Building Apache Spark support. The first build downloads 222 MB.");
+        Files.createDirectories(target);
+        var log = target.resolve("build.log");
+        var maven =
+                new ProcessBuilder(
+                                File.separatorChar == '/' ? "./mvnw" : "mvnw.cmd",
+                                "-B",
+                                "-ntp",
+                                "-Pstart,cluster",
+                                "-pl",
+                                MODULE,
+                                "-am",
+                                "package")
+                        .directory(root.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
+        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        if (maven.start().waitFor() != 0) {
+            throw Failure.refused("the build of Apache Spark support failed; see " + log);
+        }
+        // Spark takes a folder with this file for an installation.
+        Files.writeString(target.resolve("RELEASE"), "Spark for Ironwright\n");
+    }
+
+    /// Returns the heap limit. Under Spark, all search data is on the heap.
+    private static String heap(ParsedOptions given) {
+        return given.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
+    }
+
+    private ExitCode start(Path root, String command, ParsedOptions given)
+            throws IOException, InterruptedException {
+        var spark = root.resolve(MODULE).resolve("target/spark");
+        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(given)));
+        OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
+        options.add("--sun-misc-unsafe-memory-access=allow");
+        options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
+        options.add("-D" + Interruption.FROM_PARENT + "=true");
+        var classPath = List.of(spark.resolve(JAR).toString(), spark.resolve("jars/*").toString());
+        var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
+        var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
+        var process = new ProcessBuilder(words).inheritIO();
+        process.environment().putIfAbsent("SPARK_HOME", spark.toString());
+        process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
+        if (given.text(SearchOptions.CLUSTER).orElse("local").startsWith("local")) {
+            process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
+        }
+        var running = process.start();
+        Interruption.passOn(running::destroy);
+        int ended = running.waitFor();
+        return Stream.of(ExitCode.values())
+                .filter(code -> code.number() == ended)
+                .findFirst()
+                .orElse(ExitCode.SYSTEM);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.ironwright.launcher.cli.check;
+
+import com.google.gson.JsonObject;
+
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.report.text.MistakeText;
+import dev.ironwright.launcher.ci.Finding;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.CheckJson;
+import dev.ironwright.launcher.json.ErrorJson;
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Prints a command's failure to standard error and, if requested, as JSON or a CI report.
+public record FailureReport(Failure failure) {
+
+    /// @param model as named on the command line, when it was named
+    public void tell(Format format, Optional<String> model, Console console) {
+        print(console);
+        if (format == Format.JSON) {
+            console.say(json(model).toString());
+        } else if (format.isReport()) {
+            CheckReportOutput.fail(format, model.orElse("ironwright"), findings(), console);
+        }
+    }
+
+    private void print(Console console) {
+        var style = console.errInk();
+        var summary = LineWrapper.fold(style.bad("ironwright: ") + Failure.message(failure), "  ");
+        switch (failure.detail()) {
+            case Failure.General(var _, var advice) -> {
+                console.note(summary);
+                advice.ifPresent(text -> console.note(LineWrapper.fold("  " + text, "  ")));
+            }
+            case Failure.Uncompiled(var diagnostics) -> {
+                diagnostics.forEach(each -> console.note(each.render()));
+                console.note(summary);
+            }
+            case Failure.Mistaken(var mistakes, var sources) -> {
+                var text = new MistakeText(sources, style);
+                mistakes.forEach(mistake -> console.note(text.lines(mistake)));
+                console.note(summary);
+            }
+        }
+    }
+
+    private List<Finding> findings() {
+        return switch (failure.detail()) {
+            case Failure.Uncompiled(var diagnostics) ->
+                    diagnostics.stream()
+                            .map(each ->
+                                    error("compiler", each.message(), each.render(), place(each)))
+                            .toList();
+            case Failure.Mistaken(var mistakes, var sources) ->
+                    mistakes.stream()
+                            .map(each -> {
+                                var place = sources.flatMap(it -> it.locate(each.site()));
+                                return error("model", each.what(), each.usualCause(), place);
+                            })
+                            .toList();
+            case Failure.General _ ->
+                    List.of(Finding.of("check", Finding.Outcome.ERROR, Failure.message(failure)));
+        };
+    }
+
+    private static Finding error(String name, String message, String detail, Optional<Span> place) {
+        return new Finding(
+                name, Finding.Outcome.ERROR, "", message, List.of(detail), place, List.of());
+    }
+
+    private static Optional<Span> place(Diagnostic diagnostic) {
+        var file = new SourceFile(diagnostic.file(), "");
+        return diagnostic.line() == 0
+                ? Optional.empty()
+                : Optional.of(new Span(file, diagnostic.line(), diagnostic.line()));
+    }
+
+    private JsonObject json(Optional<String> model) {
+        var json = CheckJson.failed(model);
+        switch (failure.detail()) {
+            case Failure.General(var kind, var _) ->
+                    json.add("error", ErrorJson.of(kind, Failure.message(failure)));
+            case Failure.Uncompiled(var diagnostics) -> {
+                json.add("error", uncompiled(diagnostics));
+                json.add("errors", ErrorJson.ofTexts(diagnostics));
+            }
+            case Failure.Mistaken(var mistakes, var sources) -> {
+                json.add("error", ErrorJson.of(mistakes.getFirst(), sources));
+                json.add("errors", ErrorJson.of(mistakes, sources));
+            }
+        }
+        return json;
+    }
+
+    private static JsonObject uncompiled(List<Diagnostic> diagnostics) {
+        var first = diagnostics.getFirst();
+        var error = ErrorJson.of("does-not-compile", first.message());
+        ErrorJson.addPlace(error, first);
+        return error;
+    }
+}

@@ -1,0 +1,154 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.liveness.GoalObstacles;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.document.Counterexamples;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.invariants.scenario.PathFinder;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.trace.ContinuationTarget;
+import dev.ironwright.launcher.cli.trace.StartState;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.console.ProgressLine;
+import dev.ironwright.launcher.json.GoalJson;
+import dev.ironwright.launcher.json.ObstacleJson;
+import dev.ironwright.launcher.text.HeaderText;
+import dev.ironwright.launcher.text.ProgressText;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Implements `check --goal`, which finds a shortest trace to a goal and checks no other claim.
+record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
+
+    ExitCode run(Console console) {
+        refuseExpectation();
+        if (given.format().isReport()) {
+            throw Failure.refused("--goal does not support CI reports; use --format text or json");
+        }
+        var goal = given.text("--goal").orElseThrow();
+        var told = request.trace().isStandardOutput() ? console.aside() : console;
+        boolean text = given.format() == Format.TEXT;
+        if (text) {
+            told.say(
+                    new HeaderText(told.ink())
+                            .header(ready.spec(), ready.instance(), request.again()));
+            told.say("");
+        }
+        var way = search(goal, console);
+        var trace = trace(way).map(it -> ready.way(it, goal));
+        var obstacles = obstacles(goal, way);
+        var farthest = obstacles.stream().findFirst().map(ready::way);
+        var written = request.trace().write(trace.or(() -> farthest), console);
+        if (text) {
+            var out = new DocumentBuilder();
+            obstacles.forEach(
+                    new Counterexamples(ready.instance(), ready.loaded().sources(), out)::obstacle);
+            told.say(out.build());
+            tell(goal, way, told);
+            written.note().ifPresent(told::say);
+        } else {
+            var json = GoalJson.of(ready.spec(), ready.instance(), goal, way, trace);
+            ObstacleJson.addTo(json, obstacles, ready.instance(), ready::way);
+            console.say(json.toString());
+        }
+        return written.exit() == ExitCode.OK ? ContinuationTarget.exit(way) : written.exit();
+    }
+
+    private List<GoalObstacle> obstacles(String goal, PathFinder.Way way) {
+        if (!(way instanceof PathFinder.Way.None)) {
+            return List.of();
+        }
+        var control = new Control();
+        Interruption.onFirst(control::stop);
+        var from = StartState.of(given).map(it -> it.execution(ready.instance()));
+        return GoalObstacles.of(ready.instance(), List.of(goal), from, control);
+    }
+
+    private void refuseExpectation() {
+        if (given.has("--expect")) {
+            throw Failure.refused(
+                    "--goal cannot be combined with --expect",
+                    "Use the exit code instead: 0 if reached, 18 if"
+                            + " unreachable, 78 if stopped at a limit.");
+        }
+    }
+
+    private PathFinder.Way search(String goal, Console console) {
+        var control = new Control();
+        var line = new ProgressLine(console, System::nanoTime);
+        var from = StartState.of(given).map(it -> it.execution(ready.instance()));
+        Interruption.onFirst(control::stop);
+        try {
+            return new PathFinder(ready.instance(), request.plan())
+                    .toGoal(from, goal, control, new ProgressText(line));
+        } catch (IllegalArgumentException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        } finally {
+            line.done();
+        }
+    }
+
+    private static Optional<Trace> trace(PathFinder.Way way) {
+        return way instanceof PathFinder.Way.Found(var trace, var _)
+                ? Optional.of(trace)
+                : Optional.empty();
+    }
+
+    private void tell(String goal, PathFinder.Way way, Console console) {
+        trace(way)
+                .ifPresent(trace -> {
+                    console.say(
+                            new TraceText(console.ink())
+                                    .lines(TraceTree.of(trace, ready.instance())));
+                    console.say("");
+                });
+        console.say(LineWrapper.fold(sentence(goal, way, console), "  "));
+    }
+
+    private String sentence(String goal, PathFinder.Way way, Console console) {
+        var style = console.ink();
+        return switch (way) {
+            case PathFinder.Way.Found(var trace, var _) ->
+                    style.good("Reached: ")
+                            + goal
+                            + " is met after "
+                            + Words.count(trace.length() - 1L, "step")
+                            + (request.plan().order().shortest()
+                                    ? "; no shorter trace exists."
+                                    : "; a shorter trace may exist.");
+            case PathFinder.Way.None(var census) ->
+                    style.bad("Not reached: ")
+                            + goal
+                            + " is true in none of the "
+                            + Words.count(census.distinct(), "state")
+                            + (given.has("--from")
+                                    ? " reachable from the start state"
+                                    : " within the bounds")
+                            + ModelWords.constrained(
+                                    ModelWords.constraints(ready.instance().model()))
+                            + ".";
+            case PathFinder.Way.Unknown(var _, var census) ->
+                    style.careful("Unknown: ")
+                            + "the search reached a limit before "
+                            + goal
+                            + " was met in any of "
+                            + Words.count(census.distinct(), "state")
+                            + ".";
+            case PathFinder.Way.Failed(var mistake, var _) ->
+                    style.bad("Error: ") + mistake.what() + ".";
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package dev.ironwright.launcher.cli.common;
+
+import com.google.common.base.Splitter;
+
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
+
+/// The `--class-path` option, with the syntax of `java --class-path`.
+public final class ClassPathOption {
+
+    public static final String NAME = "--class-path";
+
+    /// The commands that load a user's model.
+    public static final Set<String> COMMANDS =
+            Set.of(
+                    "window",
+                    "list",
+                    "check",
+                    "resume",
+                    "liveness",
+                    "simulate",
+                    "estimate",
+                    "mutate",
+                    "induct",
+                    "trace",
+                    "states",
+                    "reduce",
+                    "scenario",
+                    "generate",
+                    "run",
+                    "cluster",
+                    "conform");
+
+    private ClassPathOption() {}
+
+    public static OptionSpec spec() {
+        return Options.value(
+                NAME, "PATH", "jars and class folders that the model uses, as for java");
+    }
+
+    /// The entries as absolute paths, with wildcards expanded.
+    public static List<Path> of(ParsedOptions options) {
+        var entries = new ArrayList<Path>();
+        for (var entry :
+                Splitter.on(File.pathSeparatorChar)
+                        .omitEmptyStrings()
+                        .split(options.text(NAME).orElse(""))) {
+            try {
+                for (var path : expand(entry)) {
+                    if (!Files.isDirectory(path)) {
+                        new ZipFile(path.toFile()).close();
+                    }
+                    entries.add(path.toAbsolutePath().normalize());
+                }
+            } catch (IOException | InvalidPathException _) {
+                throw Failure.refused(
+                        "a class path entry is not a readable jar or folder: " + entry,
+                        "Check the entries of --class-path, which are separated by '%s'."
+                                .formatted(File.pathSeparator));
+            }
+        }
+        return entries;
+    }
+
+    /// The option's value in a form that is independent of the working directory.
+    public static String absolute(ParsedOptions options) {
+        return of(options).stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static List<Path> expand(String entry) throws IOException {
+        if (!entry.endsWith("*")) {
+            return List.of(Path.of(entry));
+        }
+        try (var files = Files.list(Path.of(entry.substring(0, entry.length() - 1)))) {
+            return files.filter(file ->
+                            file.toString().endsWith(".jar") || file.toString().endsWith(".JAR"))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

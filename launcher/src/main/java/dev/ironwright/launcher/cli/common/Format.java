@@ -1,0 +1,24 @@
+package dev.ironwright.launcher.cli.common;
+
+import java.util.Locale;
+
+/// The output format selected by `--format`.
+public enum Format {
+    TEXT,
+    JSON,
+    JUNIT,
+    SARIF;
+
+    static Format of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// True of the reports for continuous integration.
+    public boolean isReport() {
+        return this == JUNIT || this == SARIF;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.ironwright.launcher.cli.common;
+
+import com.google.common.collect.Maps;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.itf.ItfTrace;
+import dev.ironwright.invariants.itf.Origin;
+import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Model;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The model, bounds and claims selected on the command line.
+///
+/// @param spec the model's name or path
+/// @param settings the bounds set explicitly
+/// @param suggested fallback values, ignored for bounds that the model does not declare
+/// @param properties the claims to check; empty for all
+public record ModelChoice(
+        String spec,
+        Map<String, String> settings,
+        Map<String, String> suggested,
+        List<String> properties,
+        Optional<Network> network,
+        List<Path> classPath) {
+
+    /// A loaded model, instantiated with its bounds.
+    public record Ready(String spec, Loaded loaded, Instance instance) {
+
+        /// The counterexample, to be printed.
+        public Optional<TraceTree> story(Verdict verdict) {
+            return verdict.counterexample().map(trace -> TraceTree.of(trace, instance));
+        }
+
+        /// The counterexample in the Informal Trace Format.
+        public Optional<JsonObject> trace(Verdict verdict) {
+            return ItfTrace.counterexample(spec, loaded, instance, verdict);
+        }
+
+        /// The same, with these claims alone.
+        public Ready claiming(List<String> claims, Optional<Network> wanted) {
+            var bounds = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
+            return new Ready(spec, loaded, loaded.model().claiming(claims).within(bounds, wanted));
+        }
+
+        private Origin origin(String label, Optional<String> property) {
+            return Origin.of(spec, loaded, instance, label, property);
+        }
+
+        /// The way to a goal in the Informal Trace Format.
+        public JsonObject way(Trace trace, String goal) {
+            return ItfTrace.json(
+                    origin("reached", Optional.of(goal)), TraceTree.of(trace, instance));
+        }
+
+        /// The way to where a goal is out of reach in the Informal Trace Format.
+        public JsonObject way(GoalObstacle obstacle) {
+            return ItfTrace.json(
+                    origin("unreached", Optional.of(obstacle.goal())),
+                    TraceTree.of(obstacle.trace(), instance));
+        }
+
+        /// An execution in the Informal Trace Format.
+        public JsonObject trace(Trace trace, String label, Optional<String> property) {
+            return ItfTrace.json(origin(label, property), TraceTree.of(trace, instance));
+        }
+    }
+
+    public static ModelChoice of(ParsedOptions options) {
+        return new ModelChoice(
+                options.parameter(0).orElseThrow(),
+                options.settings("--set"),
+                Map.of(),
+                options.all("--property"),
+                options.network("--network"),
+                ClassPathOption.of(options));
+    }
+
+    /// The same with these claims alone, or with all when there are none.
+    public ModelChoice about(List<String> claims) {
+        return new ModelChoice(spec, settings, suggested, claims, network, classPath);
+    }
+
+    /// Loads it. The bounds of a seeded bug are those it is found with, unless given.
+    public Ready load() {
+        return load(loaded());
+    }
+
+    public Ready load(Loaded loaded) {
+        var all = new LinkedHashMap<String, String>();
+        loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
+        for (var bound : loaded.model().bounds().bounds()) {
+            var value = suggested.get(bound.name());
+            if (value != null) {
+                all.put(bound.name(), value);
+            }
+        }
+        all.putAll(settings);
+        try {
+            return new Ready(spec, loaded, claiming(loaded.model()).within(all, network));
+        } catch (IllegalArgumentException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        } catch (MistakeException e) {
+            throw Failure.mistaken(e, loaded.sources());
+        }
+    }
+
+    public Loaded loaded() {
+        try {
+            return Loader.load(spec, classPath);
+        } catch (MistakeException e) {
+            throw Failure.mistaken(e, Loader.sources(spec));
+        }
+    }
+
+    private Model claiming(Model model) {
+        return properties.isEmpty() ? model : model.claiming(properties);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.ironwright.launcher.cli.common;
+
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.FileChecksum;
+import dev.ironwright.protocols.loader.TextFile;
+
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// An output file with overwrite protection. Without `--force`, it replaces only files that
+/// Ironwright wrote and that have not been edited since.
+///
+/// @param option the option that named the file, for error messages
+public record OutputFile(Path path, String option, boolean force) {
+
+    private static final String FORCE = "--force";
+    private static final long LARGEST = 1L << 29;
+
+    public static OptionSpec forceOption() {
+        return Options.flag(
+                FORCE, "overwrites files that were edited or not written by Ironwright");
+    }
+
+    public static boolean isForced(ParsedOptions options) {
+        return options.has(FORCE);
+    }
+
+    /// Validates the path early, so that a long search does not end with an unwritable file.
+    public static OutputFile of(String option, String name, ParsedOptions options) {
+        return of(option, name, "", options);
+    }
+
+    /// @param text what will be written, where that is known
+    public static OutputFile of(String option, String name, String text, ParsedOptions options) {
+        var path = Path.of(name);
+        var folder = path.toAbsolutePath().getParent();
+        if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(path)) {
+            throw OptionException.noSuchValue(option, name, "a file in a folder that exists");
+        }
+        var file = new OutputFile(path, option, isForced(options));
+        file.refuseForeign(text);
+        return file;
+    }
+
+    /// True of what is no file to keep, such as `/dev/null`.
+    public boolean isDevice() {
+        return Files.exists(path) && !Files.isRegularFile(path);
+    }
+
+    /// Another file of the same kind in the same folder, such as `bug-Claim.itf.json` for `bug.itf.json`.
+    public OutputFile beside(String name) {
+        var file = path.getFileName().toString();
+        int dot = file.indexOf('.', 1);
+        var stem = dot < 0 ? file : file.substring(0, dot);
+        var suffix = dot < 0 ? "" : file.substring(dot);
+        return new OutputFile(path.resolveSibling(stem + "-" + name + suffix), option, force);
+    }
+
+    /// Writes a text that has a [FileChecksum] in it.
+    public void write(String text) throws IOException {
+        if (!force && !isFree(text)) {
+            throw new FileAlreadyExistsException(
+                    path.toString(),
+                    null,
+                    "the file appeared or changed during the run; use --force to overwrite it");
+        }
+        Files.writeString(path, text);
+    }
+
+    /// Writes a picture or another file that is not read as text.
+    public void write(byte[] content) throws IOException {
+        if (!force && !isFree(new String(content, StandardCharsets.UTF_8))) {
+            throw new FileAlreadyExistsException(
+                    path.toString(),
+                    null,
+                    "the file appeared or changed during the run; use --force to overwrite it");
+        }
+        Files.write(path, content);
+    }
+
+    /// @param text what will be written; the same without a seal, as it once was, may be there
+    private void refuseForeign(String text) {
+        if (!force && !isFree(text)) {
+            throw Failure.refused(
+                    ("%s would overwrite %s, which was edited or was not"
+                                    + " written by Ironwright")
+                            .formatted(option, path),
+                    "Choose another file, or replace it with --force.");
+        }
+    }
+
+    /// A device or an empty file, as `mktemp` makes one, has nothing to lose.
+    private boolean isFree(String text) {
+        try {
+            if (!Files.isRegularFile(path) || Files.size(path) == 0) {
+                return true;
+            }
+            if (Files.size(path) > LARGEST) {
+                return false;
+            }
+            var there = TextFile.read(path);
+            return FileChecksum.isWhole(there)
+                    || LegacyFileDetector.wrote(there)
+                    || there.equals(FileChecksum.without(text));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

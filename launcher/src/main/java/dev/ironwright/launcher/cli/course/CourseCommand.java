@@ -1,0 +1,106 @@
+package dev.ironwright.launcher.cli.course;
+
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.grading.Handout;
+import dev.ironwright.launcher.grading.Lab;
+import dev.ironwright.launcher.grading.LabArchive;
+import dev.ironwright.launcher.grading.LabException;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The `course pack` command, which packages a course exercise for students.
+public final class CourseCommand implements Command {
+
+    private static final String PACK = "pack";
+    private static final String TO = "--to";
+    private static final String PROGRAM = "--program";
+
+    @Override
+    public CommandSpec spec() {
+        return Options.spec(
+                        "Packages a lab for students: lab.md and the handout, with"
+                                + " the solutions removed.",
+                        Options.list(
+                                Options.value(
+                                        TO,
+                                        "FILE.zip",
+                                        "the output file (default: LAB.zip in the"
+                                                + " current folder)"),
+                                Options.value(
+                                        PROGRAM,
+                                        "ARCHIVE",
+                                        "bundles Ironwright for offline use: a .tar.gz"
+                                                + " or .zip",
+                                        "built by ./ironwright package"),
+                                OutputFile.forceOption()),
+                        List.of(
+                                "course pack course/lock",
+                                "course pack course/lock --to lock.zip --force",
+                                "course pack course/lock --program"
+                                        + " ironwright-0.1.0-linux-amd64.tar.gz"))
+                .addPositional(
+                        Options.parameter(0, "1", "pack", "the subcommand; only pack is available"))
+                .addPositional(
+                        Options.parameter(
+                                1, "1", "LAB", "a folder with lab.json, lab.md and handout/"));
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions given, Console console) throws IOException {
+        var action = given.parameter(0).orElseThrow();
+        if (!action.equals(PACK)) {
+            throw Failure.refused(
+                    "unknown course subcommand: " + action, "Use ./ironwright course pack LAB.");
+        }
+        try {
+            var lab = Lab.read(Path.of(given.parameter(1).orElseThrow()));
+            var name = String.valueOf(lab.folder().normalize().getFileName());
+            var file = file(given, name);
+            var program = given.text(PROGRAM).map(CourseCommand::archive);
+            var handout = Handout.of(lab);
+            new LabArchive(name, handout, program).write(file);
+            console.say("Wrote %s, which contains:".formatted(file));
+            handout.files().keySet().forEach(each -> console.say("  " + name + "/" + each));
+            program.ifPresent(_ -> console.say("  %s/ironwright, for offline use".formatted(name)));
+            return ExitCode.OK;
+        } catch (LabException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Path file(ParsedOptions given, String name) {
+        var file = Path.of(given.text(TO).orElse(name + ".zip"));
+        var folder = file.toAbsolutePath().getParent();
+        if (!file.toString().endsWith(".zip") || folder == null || !Files.isDirectory(folder)) {
+            throw OptionException.noSuchValue(
+                    TO, file.toString(), "a .zip file in a folder that exists");
+        }
+        if (Files.exists(file) && !OutputFile.isForced(given)) {
+            throw Failure.refused(
+                    "the output file for %s already exists: %s".formatted(TO, file),
+                    "Choose another file, or replace it with --force.");
+        }
+        return file;
+    }
+
+    private static Path archive(String name) {
+        var file = Path.of(name);
+        if (!Files.isRegularFile(file) || !name.endsWith(".zip") && !name.endsWith(".tar.gz")) {
+            throw OptionException.noSuchValue(
+                    PROGRAM, name, "a .tar.gz or .zip built by ./ironwright package");
+        }
+        return file;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.ironwright.launcher.cli.course;
+
+import dev.ironwright.invariants.options.OptionValues;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.grading.Batch;
+import dev.ironwright.launcher.grading.GradeJson;
+import dev.ironwright.launcher.grading.GradeTable;
+import dev.ironwright.launcher.grading.GradeText;
+import dev.ironwright.launcher.grading.Grader;
+import dev.ironwright.launcher.grading.Lab;
+import dev.ironwright.launcher.grading.LabException;
+import dev.ironwright.launcher.grading.Sandbox;
+import dev.ironwright.launcher.grading.Submission;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The `grade` command, which grades student submissions for a course exercise.
+public final class GradeCommand implements Command {
+
+    private static final String ALL = "--all";
+    private static final String UNPROTECTED =
+            "Submissions will run with your permissions and no sandbox, because"
+                    + " bubblewrap (bwrap) is missing or does not work. Install it to isolate"
+                    + " them.";
+    private static final Duration TIME = Duration.ofMinutes(2);
+
+    @Override
+    public CommandSpec spec() {
+        var own =
+                Options.list(
+                        Options.value(
+                                ALL,
+                                "FOLDER",
+                                "grades every submission (folder or file) in FOLDER,",
+                                "running one per CPU in parallel"),
+                        Options.value(
+                                "--max-time",
+                                "TIME",
+                                "time limit per submission, such as 60s (default: 2m)"),
+                        Options.value(
+                                "--memory", "SIZE", "memory limit per submission (default: 1g)"),
+                        Options.format());
+        return Options.spec(
+                        "Grades student submissions for a lab.",
+                        Stream.concat(own.stream(), GradeFiles.options().stream()).toList(),
+                        List.of(
+                                "grade course/lock course/lock/handout",
+                                "grade course/lock HandOver.java --format json",
+                                "grade course/lock --all submissions --csv points.csv"))
+                .addPositional(
+                        Options.parameter(
+                                0, "1", "LAB", "a folder with lab.json, handout/ and hidden/"))
+                .addPositional(
+                        Options.parameter(
+                                1,
+                                "0..1",
+                                "SUBMISSION",
+                                "a folder with the submitted files, or the file itself",
+                                "if the lab requires only one"));
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions given, Console console) throws IOException {
+        if (given.parameter(1).isPresent() == given.has(ALL)) {
+            throw Failure.refused(
+                    "grade requires either one submission or --all, but not both",
+                    "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
+        }
+        try {
+            var lab = Lab.read(Path.of(given.parameter(0).orElseThrow()));
+            return given.has(ALL) ? all(lab, given, console) : one(lab, given, console);
+        } catch (LabException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ExitCode one(Lab lab, ParsedOptions given, Console console) throws IOException {
+        var place = existing(given.parameter(1).orElseThrow());
+        var files = GradeFiles.of(given, List.of());
+        var grader = grader(lab, given, Runtime.getRuntime().availableProcessors(), console);
+        var grade = grader.grade(Submission.read(place, lab));
+        if (grader.isStopped()) {
+            throw Failure.interrupted();
+        }
+        if (given.format() == Format.JSON) {
+            console.say(GradeJson.of(grade).toString());
+        } else {
+            console.say(new GradeText(grade, console.ink()).lines());
+        }
+        files.write(new GradeTable(lab, List.of(grade)));
+        return ExitCode.OK;
+    }
+
+    private static ExitCode all(Lab lab, ParsedOptions given, Console console) throws IOException {
+        var folder = existing(given.text(ALL).orElseThrow());
+        var places = Files.isDirectory(folder) ? Submission.all(folder, lab) : List.<Path>of();
+        if (places.isEmpty()) {
+            throw Failure.refused(
+                    "no submissions found; add a folder or file for each student to " + folder);
+        }
+        var files = GradeFiles.of(given, places);
+        int processors = Runtime.getRuntime().availableProcessors();
+        int atOnce = Math.min(processors, places.size());
+        var grader = grader(lab, given, processors / atOnce, console);
+        var isText = given.format() == Format.TEXT;
+        var grades =
+                new Batch(lab, grader, atOnce)
+                        .grade(
+                                places,
+                                grade -> {
+                                    if (isText) {
+                                        console.say(GradeTable.line(grade));
+                                    }
+                                });
+        if (grader.isStopped()) {
+            throw Failure.interrupted();
+        }
+        var table = new GradeTable(lab, grades);
+        if (isText) {
+            console.say("");
+            console.say(table.summary());
+        } else {
+            console.say(GradeJson.of(lab, grades).toString());
+        }
+        files.write(table);
+        return ExitCode.OK;
+    }
+
+    private static Path existing(String name) {
+        var place = Path.of(name);
+        if (!Files.exists(place)) {
+            throw Failure.refused("no such file or folder: " + name);
+        }
+        return place;
+    }
+
+    /// @param workers the threads that each submission may search with
+    private static Grader grader(Lab lab, ParsedOptions given, int workers, Console console) {
+        var memory =
+                given.text("--memory")
+                        .map(text -> OptionValues.memory("--memory", text))
+                        .orElse(1L << 30);
+        var time = given.time("--max-time").orElse(TIME);
+        var sandbox = Sandbox.find();
+        if (!sandbox.isThere()) {
+            console.note(LineWrapper.fold(UNPROTECTED, "  "));
+        }
+        var grader = new Grader(lab, new Grader.Limits(time, memory, workers), sandbox);
+        Interruption.onFirst(grader::stop);
+        return grader;
+    }
+}

@@ -1,0 +1,5 @@
+/// Commands that package labs and grade submissions.
+@NullMarked
+package dev.ironwright.launcher.cli.course;
+
+import org.jspecify.annotations.NullMarked;

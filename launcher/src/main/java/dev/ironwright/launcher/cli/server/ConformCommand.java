@@ -1,0 +1,282 @@
+package dev.ironwright.launcher.cli.server;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.conform.ConformanceResult;
+import dev.ironwright.invariants.conform.Logs;
+import dev.ironwright.invariants.conform.RecentSteps;
+import dev.ironwright.invariants.conform.UnreadableLogException;
+import dev.ironwright.invariants.itf.ItfTrace;
+import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.trace.TraceFile;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.runtime.StepLog;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The `conform` command, which validates the step logs of running servers against their model.
+public final class ConformCommand implements Command {
+
+    /// The number of final steps to print. `--trace` saves the others too.
+    private static final int PRINTED = 5;
+
+    @Override
+    public CommandSpec spec() {
+        return Options.spec(
+                        "Validates the logs of running hosts against their model, and"
+                                + " checks its claims.",
+                        Options.list(
+                                Options.set(),
+                                Options.network(),
+                                Options.value(
+                                        "--app",
+                                        "FILE",
+                                        "the Java file of the custom state machine"
+                                                + " that the hosts ran"),
+                                Options.value(
+                                        "--trace",
+                                        "FILE.itf.json",
+                                        "writes the trace that leads to the mismatch"
+                                                + " or violation"),
+                                OutputFile.forceOption(),
+                                Options.format()),
+                        List.of(
+                                "conform steps",
+                                "conform steps MyProtocol.java --trace wrong.itf.json"))
+                .addPositional(
+                        Options.parameter(
+                                0, "1", "DIR", "the folder that contains each host's log"))
+                .addPositional(
+                        Options.parameter(
+                                1,
+                                "0..1",
+                                Options.MODEL,
+                                "the model (default: the one named in the logs)"));
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions options, Console console) throws IOException {
+        var folder = Path.of(options.parameter(0).orElseThrow());
+        var file = TraceFile.of(options);
+        file.refuseBesideJson(options.format());
+        if (!Files.isDirectory(folder)) {
+            throw Failure.refused(
+                    "no such folder: " + folder,
+                    "Specify the folder given by `log = FOLDER` in the hosts'" + " configuration.");
+        }
+        try (var logs = new Logs(folder, StepLog.ENDING)) {
+            return follow(logs, folder, options, file, console);
+        } catch (UnreadableLogException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ExitCode follow(
+            Logs logs, Path folder, ParsedOptions options, TraceFile file, Console console)
+            throws IOException {
+        var whole = load(logs, options, console);
+        var claims = logs.askable(whole.instance());
+        var asked = whole.claiming(claims, options.network("--network"));
+        var answer = logs.follow(asked.instance());
+        var way = way(answer);
+        var hosts = way.map(RecentSteps::instance).orElse(asked.instance());
+        var ready = new Ready(asked.spec(), asked.loaded(), hosts);
+        var trace =
+                way.map(RecentSteps::trace)
+                        .map(it -> ready.trace(it, label(answer), property(answer)));
+        if (options.format() == Format.JSON) {
+            console.say(json(answer, ready, trace).toString());
+        } else {
+            console.say(lines(answer, ready, claims.size(), folder, console));
+        }
+        var written = file.write(trace, console);
+        written.note().ifPresent(console::note);
+        return written.exit() == ExitCode.OK ? exit(answer) : written.exit();
+    }
+
+    private static Ready load(Logs logs, ParsedOptions options, Console console)
+            throws IOException {
+        var choice =
+                new ModelChoice(
+                        options.parameter(1).orElseGet(logs::protocol),
+                        options.settings("--set"),
+                        logs.settings(),
+                        List.of(),
+                        options.network("--network"),
+                        ClassPathOption.of(options));
+        var loaded = choice.loaded();
+        if (options.has("--app")) {
+            var cache = GeneratedServers.cache(console.around().environment());
+            var source = Path.of(options.text("--app").orElseThrow());
+            loaded = GeneratedServers.cached(loaded, cache).extend(loaded, source, cache);
+        }
+        var ready = choice.load(loaded);
+        var settings = new LinkedHashMap<>(choice.suggested());
+        settings.putAll(choice.settings());
+        var counts = logs.counts(ready.loaded().model(), settings);
+        if (counts.isEmpty()) {
+            return ready;
+        }
+        settings.putAll(counts);
+        return new ModelChoice(
+                        choice.spec(),
+                        settings,
+                        Map.of(),
+                        List.of(),
+                        choice.network(),
+                        choice.classPath())
+                .load(loaded);
+    }
+
+    private static ExitCode exit(ConformanceResult answer) {
+        return switch (answer) {
+            case ConformanceResult.Agrees _ -> ExitCode.OK;
+            case ConformanceResult.Differs _ -> ExitCode.DIFFERS;
+            case ConformanceResult.Violated _ -> ExitCode.VIOLATED;
+        };
+    }
+
+    private static String label(ConformanceResult answer) {
+        return switch (answer) {
+            case ConformanceResult.Agrees _ -> "agrees";
+            case ConformanceResult.Differs _ -> "differs";
+            case ConformanceResult.Violated _ -> "violated";
+        };
+    }
+
+    private static Optional<String> property(ConformanceResult answer) {
+        return answer instanceof ConformanceResult.Violated violated
+                ? Optional.of(violated.violation().property())
+                : Optional.empty();
+    }
+
+    private static Optional<RecentSteps> way(ConformanceResult answer) {
+        return switch (answer) {
+            case ConformanceResult.Agrees _ -> Optional.empty();
+            case ConformanceResult.Differs differs -> Optional.of(differs.way());
+            case ConformanceResult.Violated violated -> Optional.of(violated.way());
+        };
+    }
+
+    private static List<String> lines(
+            ConformanceResult answer, Ready ready, int claims, Path folder, Console console) {
+        var lines = new ArrayList<String>();
+        var style = console.ink();
+        way(answer)
+                .map(RecentSteps::trace)
+                .ifPresent(trace -> {
+                    lines.addAll(lastSteps(trace, ready, new TraceText(style)));
+                    lines.add("");
+                });
+        var extent = answer.extent();
+        lines.addAll(
+                LineWrapper.fold(
+                        "%s of %s replayed; %s checked in %s."
+                                .formatted(
+                                        Words.count(extent.steps(), "step"),
+                                        Words.count(extent.hosts(), "host"),
+                                        Words.count(claims, "claim"),
+                                        Words.count(extent.asked(), "state")),
+                        "  "));
+        if (!extent.slow().isEmpty()) {
+            lines.addAll(
+                    LineWrapper.fold(
+                            "Claims skipped in the last states, because they are too"
+                                    + " slow with this many packets: "
+                                    + String.join(", ", extent.slow()),
+                            "  "));
+        }
+        var end =
+                switch (answer) {
+                    case ConformanceResult.Agrees _ ->
+                            style.good("Agrees: ") + ready.spec() + " allows every logged step.";
+                    case ConformanceResult.Differs(var _, var place, var what, var _) ->
+                            style.bad("Differs: ") + place + ": " + what;
+                    case ConformanceResult.Violated(var _, var place, var violation, var _) ->
+                            style.bad("Violated: ")
+                                    + place
+                                    + ": "
+                                    + ModelWords.tuple(violation.tuple(), ready.instance())
+                                    + " is false after this step.";
+                };
+        lines.addAll(LineWrapper.fold(end, "  "));
+        if (!(answer instanceof ConformanceResult.Agrees)) {
+            lines.add(
+                    "See it in the window: ./ironwright window %s %s"
+                            .formatted(ready.spec(), folder));
+        }
+        return lines;
+    }
+
+    /// The state before them, which holds all that was ever sent, is shown only when it is the
+    /// first.
+    private static List<String> lastSteps(Trace trace, Ready ready, TraceText text) {
+        var steps = trace.transitions();
+        int first = Math.max(0, steps.size() - PRINTED);
+        if (first == 0) {
+            return text.lines(TraceTree.of(trace, ready.instance()));
+        }
+        var last = new Trace(steps.get(first - 1).after(), steps.subList(first, steps.size()));
+        var tree = TraceTree.of(last, ready.instance());
+        var lines = new ArrayList<String>();
+        for (int i = 0; i < tree.later().size(); i++) {
+            var step = tree.later().get(i);
+            lines.addAll(text.step(TraceTree.number(first + i + 1), step.event()));
+            lines.addAll(text.changes(StateChange.between(tree.before(i), step.after())));
+        }
+        return lines;
+    }
+
+    private static JsonObject json(
+            ConformanceResult answer, Ready ready, Optional<JsonObject> trace) {
+        var json = new JsonObject();
+        json.addProperty("model", ready.spec());
+        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(ready.instance())));
+        json.addProperty("verdict", label(answer));
+        json.addProperty("hosts", answer.extent().hosts());
+        json.addProperty("steps", answer.extent().steps());
+        json.addProperty("asked", answer.extent().asked());
+        json.add("slowClaims", new Gson().toJsonTree(answer.extent().slow()));
+        var place =
+                switch (answer) {
+                    case ConformanceResult.Agrees _ -> null;
+                    case ConformanceResult.Differs differs -> differs.place();
+                    case ConformanceResult.Violated violated -> violated.place();
+                };
+        json.addProperty("place", place);
+        json.addProperty(
+                "what",
+                answer instanceof ConformanceResult.Differs differs ? differs.what() : null);
+        json.addProperty("property", property(answer).orElse(null));
+        json.add("trace", trace.isPresent() ? trace.get() : JsonNull.INSTANCE);
+        return json;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.ironwright.launcher.cli.server;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.launcher.run.LocalCluster;
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.BoundsType.Bound;
+import dev.ironwright.runtime.BadConfigurationException;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.ServerProcesses;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Implements the local mode of `run`, which starts every server as a process on this machine.
+record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Console console) {
+
+    private static final int MOST_SERVERS = 32;
+    static final String APPLICATION = "application";
+
+    /// The constant of a model's `Application` that `--app` names.
+    static String application(String name) {
+        return name.endsWith(".java") ? "custom" : name.replace('-', '_');
+    }
+
+    ExitCode run() throws BadConfigurationException, IOException {
+        var code = generated.code();
+        if (given.has("--bench") && !ready.instance().setup().serves()) {
+            throw Failure.refused(
+                    "--bench requires a protocol that serves clients, unlike " + ready.spec());
+        }
+        var settings = new LinkedHashMap<>(given.settings("--set"));
+        given.text("--app").ifPresent(name -> settings.put(APPLICATION, application(name)));
+        var counts = counts(ready.loaded(), code, settings);
+        given.number("--local", MOST_SERVERS)
+                .ifPresent(count -> counts.put(code.serverRoles().getFirst(), count));
+        settings.keySet().retainAll(code.parameters().keySet());
+        checkParameters(code, counts, settings);
+        var folder = Files.createTempDirectory("ironwright-run-");
+        if (given.format() == Format.TEXT) {
+            console.say(head(counts, folder));
+            console.say("");
+        }
+        var log = given.text("--log").map(Path::of);
+        boolean udp = given.choice("--transport", List.of("tcp", "udp")).equals("udp");
+        var setting =
+                new ServerProcesses.Setting(counts, settings, !given.has("--in-memory"), log, udp);
+        try (var servers = ServerProcesses.start(code, generated.command(), folder, setting)) {
+            return given.has("--bench")
+                    ? Measurement.of(given).take(code, servers, console)
+                    : watch(new LocalCluster(servers, console));
+        } finally {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+
+    private ExitCode watch(LocalCluster cluster) throws IOException {
+        var interrupted = new AtomicBoolean();
+        Interruption.onFirst(() -> {
+            interrupted.set(true);
+            cluster.stop();
+        });
+        Thread.ofPlatform().daemon().name("commands").start(() -> listen(cluster));
+        try {
+            if (ready.instance().setup().serves()) {
+                cluster.serve(generated.code(), request(given), given.time("--for"));
+            } else {
+                cluster.watch(given.time("--for"));
+            }
+        } catch (InterruptedException _) {
+            return ExitCode.INTERRUPTED;
+        }
+        return interrupted.get() ? ExitCode.INTERRUPTED : ExitCode.OK;
+    }
+
+    static String request(ParsedOptions options) {
+        return options.text("--request").orElse("1=1");
+    }
+
+    private static void listen(LocalCluster cluster) {
+        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        in.lines().forEach(cluster::type);
+    }
+
+    /// How many servers there are of each role, as the model says.
+    private static Map<String, Integer> counts(
+            Loaded loaded, HostCode code, Map<String, String> settings) {
+        var bounds = loaded.model().bounds().bounds().stream().map(Bound::name).toList();
+        for (var name : settings.keySet()) {
+            if (!bounds.contains(name) && !code.parameters().containsKey(name)) {
+                throw Failure.refused(
+                        "no such parameter: %s; available parameters: %s"
+                                .formatted(
+                                        name,
+                                        code.parameters().isEmpty()
+                                                ? "none"
+                                                : String.join(", ", code.parameters().keySet())));
+            }
+        }
+        // The model is explored with small values only, the servers take others as well.
+        var ofModel = new LinkedHashMap<>(settings);
+        ofModel.keySet().removeAll(code.parameters().keySet());
+        var setup = loaded.model().within(ofModel, Optional.empty()).setup();
+        var counts = new LinkedHashMap<String, Integer>();
+        setup.roles().stream()
+                .filter(role -> code.serverRoles().contains(role.name()))
+                .forEach(role -> counts.put(role.name(), role.hosts()));
+        return counts;
+    }
+
+    /// Validates the parameters once, before any server starts.
+    private static void checkParameters(
+            HostCode code, Map<String, Integer> counts, Map<String, String> parameters) {
+        var servers = new ArrayList<HostName>();
+        counts.forEach((role, count) ->
+                IntStream.range(0, count).forEach(i -> servers.add(new HostName(role, i))));
+        try {
+            var _ = code.start(servers.getFirst(), servers, parameters);
+        } catch (IllegalArgumentException e) {
+            throw Failure.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<String> head(Map<String, Integer> counts, Path folder) {
+        var servers =
+                counts.entrySet().stream()
+                        .map(each -> Words.count(each.getValue(), each.getKey()))
+                        .collect(Collectors.joining(", "));
+        return List.of(
+                "%s  %s on this machine, in %s".formatted(ready.spec(), servers, folder),
+                "  generated from the model; ./ironwright generate %s explores it and compares the two"
+                        .formatted(ready.spec()),
+                ready.instance().setup().serves()
+                        ? "  type stop 1, start 1, ask REQUEST, or quit"
+                        : "  type stop 1, start 1 or quit");
+    }
+}

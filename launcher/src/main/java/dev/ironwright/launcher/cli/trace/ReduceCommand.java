@@ -1,0 +1,201 @@
+package dev.ironwright.launcher.cli.trace;
+
+import com.google.common.base.Joiner;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.reduction.EventLog;
+import dev.ironwright.invariants.reduction.Interleaving;
+import dev.ironwright.invariants.reduction.Obligation;
+import dev.ironwright.invariants.reduction.Reduction;
+import dev.ironwright.invariants.reduction.ReductionReplay;
+import dev.ironwright.invariants.reduction.ReductionViolation;
+import dev.ironwright.invariants.report.FileChecksum;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.report.text.ReductionText;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.EventLogJson;
+import dev.ironwright.launcher.json.ReductionJson;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/// The `reduce` command, which applies Lipton reduction to reorder a log of send and receive
+/// events into atomic host steps.
+public final class ReduceCommand implements Command {
+
+    private static final long SEED = 1;
+    private static final String REDUCED = "reduced";
+    private static final String REFUSED = "refused";
+
+    @Override
+    public CommandSpec spec() {
+        return Options.spec(
+                        "Reorders a log of sends and receives into equivalent atomic"
+                                + " host steps, or reports the two events that prevent it.",
+                        Options.list(
+                                Options.set(),
+                                Options.network(),
+                                Options.value(
+                                        "--seed",
+                                        "N",
+                                        "random seed for interleaving a trace's events"
+                                                + " (default: 1)"),
+                                Options.value(
+                                        "--events",
+                                        "FILE.jsonl",
+                                        "writes the event log derived from the trace"),
+                                Options.choice(
+                                        "--expect",
+                                        List.of(REDUCED, REFUSED),
+                                        "exits with status 0 if this is the verdict,"
+                                                + " otherwise 19;",
+                                        "refused:RULE also specifies the violated rule"),
+                                OutputFile.forceOption(),
+                                Options.format()),
+                        List.of(
+                                "reduce bug.itf.json --seed 7 --events bug.jsonl",
+                                "reduce bug.jsonl"))
+                .addPositional(
+                        Options.parameter(
+                                0,
+                                "1",
+                                "FILE",
+                                "a trace from check --trace, or a log with one event per line"))
+                .addPositional(
+                        Options.parameter(
+                                1,
+                                "0..1",
+                                Options.MODEL,
+                                "the model (default: the one named in the trace)"));
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions options, Console console) throws IOException {
+        checkExpected(options);
+        var path = options.parameter(0).orElseThrow();
+        var text = TraceCommand.read(path);
+        if (EventLogJson.looksLikeOne(text)) {
+            return reduce(read(text), options, console);
+        }
+        return reduceTrace(ItfFile.read(text), options, console);
+    }
+
+    private static EventLog read(String text) {
+        try {
+            return EventLogJson.read(text);
+        } catch (EventLogJson.UnreadableException e) {
+            throw Failure.refused(
+                    String.valueOf(e.getMessage()), "See docs/analysis.md for the log format.");
+        }
+    }
+
+    private static ExitCode reduceTrace(ItfFile file, ParsedOptions options, Console console)
+            throws IOException {
+        var spec =
+                options.parameter(1)
+                        .or(() -> TraceCommand.modelOf(options.parameter(0).orElseThrow(), file))
+                        .orElseThrow(() ->
+                                Failure.refused(
+                                        "the trace names no model",
+                                        "Specify the model after the file name."));
+        var ready = TraceCommand.choice(spec, file, options).load();
+        var trace = replayed(ready, file);
+        var network = ready.instance().setup().network();
+        var refusal = Interleaving.refusal(trace, network);
+        if (refusal.isPresent()) {
+            throw Failure.refused(
+                    "the trace cannot be reduced: " + refusal.get(),
+                    "Use a model whose hosts communicate only by messages.");
+        }
+        var seed = options.seed("--seed").orElse(SEED);
+        var log = Interleaving.of(trace, network, new SplittableRandom(seed));
+        if (options.text("--events").isPresent()) {
+            var lines = Joiner.on("\n").join(EventLogJson.lines(log)) + "\n";
+            OutputFile.of("--events", options.text("--events").get(), lines, options)
+                    .write(FileChecksum.inJson("{", lines));
+        }
+        if (new ReductionReplay(ready.instance()).of(trace, Reduction.of(log).steps()).isEmpty()) {
+            throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
+        }
+        return reduce(log, options, console);
+    }
+
+    private static Trace replayed(Ready ready, ItfFile file) {
+        return switch (new ItfReplay(ready.instance()).follow(file.story())) {
+            case ItfReplay.Answer.Accepted(var trace) -> trace;
+            case ItfReplay.Answer.NoSuchStart _, ItfReplay.Answer.Refused _ ->
+                    throw Failure.refused(
+                            "the trace does not match the model " + ready.spec(),
+                            "Run ./ironwright trace FILE to see which step differs.");
+        };
+    }
+
+    private static ExitCode reduce(EventLog log, ParsedOptions options, Console console) {
+        var file = options.parameter(0).orElseThrow();
+        var text = new ReductionText(console.ink());
+        var json = options.format() == Format.JSON;
+        var breach = Obligation.breach(log);
+        if (breach.isPresent()) {
+            console.say(
+                    json
+                            ? List.of(ReductionJson.of(file, log, breach.get()).toString())
+                            : text.lines(breach.get()));
+            var verdict = REFUSED + ":" + breach.get().rule().label();
+            return ending(verdict, ExitCode.ASSUMPTION, options, console);
+        }
+        var reduced = Reduction.of(log);
+        if (json) {
+            console.say(ReductionJson.of(file, log, reduced).toString());
+            return ending(REDUCED, ExitCode.OK, options, console);
+        }
+        console.say(text.lines(log, reduced));
+        console.say("");
+        console.say(LineWrapper.fold(text.sentence(log, reduced), "  "));
+        return ending(REDUCED, ExitCode.OK, options, console);
+    }
+
+    private static void checkExpected(ParsedOptions options) {
+        var rules =
+                Arrays.stream(ReductionViolation.Rule.values())
+                        .map(rule -> REFUSED + ":" + rule.label());
+        var all = Stream.concat(Stream.of(REDUCED, REFUSED), rules).toList();
+        options.text("--expect")
+                .filter(expected -> !all.contains(expected))
+                .ifPresent(expected -> {
+                    throw OptionException.noSuchValue("--expect", expected, String.join(", ", all));
+                });
+    }
+
+    /// @param verdict with the rule that is broken, when one is
+    private static ExitCode ending(
+            String verdict, ExitCode otherwise, ParsedOptions options, Console console) {
+        var expected = options.text("--expect");
+        if (expected.isEmpty()) {
+            return otherwise;
+        }
+        if (verdict.equals(expected.get()) || verdict.startsWith(expected.get() + ":")) {
+            return ExitCode.OK;
+        }
+        console.note(
+                LineWrapper.fold(
+                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
+                        "  "));
+        return ExitCode.UNEXPECTED;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.ironwright.launcher.cli.trace;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.diagram.Execution;
+import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.invariants.report.diagram.HistoryDiagram;
+import dev.ironwright.invariants.report.diagram.PictureColours;
+import dev.ironwright.invariants.report.diagram.PictureDiagram;
+import dev.ironwright.invariants.report.diagram.PictureDrawing;
+import dev.ironwright.invariants.report.picture.StatePictures;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.protocols.model.Instance;
+
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Implements `trace --save-as`, which exports a trace in the format given by the file
+/// extension.
+///
+/// @param picture the number of the state to draw, if `--picture` was given
+record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
+
+    private static final String OPTION = "--save-as";
+    private static final String PICTURE = "--picture";
+    private static final String HISTORY = "--history";
+
+    /// The content to export: the whole trace, a picture of one state, or the client history.
+    enum Part {
+        ALL,
+        PICTURE,
+        HISTORY;
+
+        private FileFormats<?> formats() {
+            return switch (this) {
+                case ALL -> FileFormats.EXECUTION;
+                case PICTURE -> FileFormats.DRAWING;
+                case HISTORY -> FileFormats.HISTORY;
+            };
+        }
+    }
+
+    static OptionSpec option() {
+        return Options.value(
+                OPTION,
+                "FILE",
+                "exports the trace as a web page (.html), an image (.svg, .png,"
+                        + " .pdf), Mermaid (.mmd) or PlantUML (.puml)");
+    }
+
+    static OptionSpec pictureOption() {
+        return Options.value(
+                PICTURE,
+                "N",
+                "with --save-as: exports the model's picture of state N (.svg, .png, .pdf)");
+    }
+
+    static OptionSpec historyOption() {
+        return Options.flag(
+                HISTORY,
+                "with --save-as: exports a timeline of client calls and responses"
+                        + " (.svg, .png, .pdf, .mmd, .puml)");
+    }
+
+    static Optional<SaveAs> of(ParsedOptions options) {
+        if (options.text(OPTION).isPresent() && options.has("--no-replay")) {
+            throw Failure.refused(
+                    "%s cannot be combined with --no-replay".formatted(OPTION),
+                    "Omit --no-replay.");
+        }
+        return options.text(OPTION).map(name -> of(name, options));
+    }
+
+    private static SaveAs of(String name, ParsedOptions options) {
+        var picture = options.number(PICTURE, Integer.MAX_VALUE);
+        boolean history = options.has(HISTORY);
+        if (history && picture.isPresent()) {
+            throw Failure.refused(
+                    "%s cannot be combined with %s; specify only one".formatted(PICTURE, HISTORY));
+        }
+        var part = history ? Part.HISTORY : picture.isPresent() ? Part.PICTURE : Part.ALL;
+        var formats = part.formats();
+        if (formats.of(Path.of(name)).isEmpty()) {
+            throw OptionException.noSuchValue(
+                    OPTION, name, "a name that ends with one of " + formats.allEndings());
+        }
+        return new SaveAs(OutputFile.of(OPTION, name, options), part, picture);
+    }
+
+    /// Writes the file, and returns a confirmation message.
+    String write(ItfFile about, Trace trace, Instance instance) throws IOException {
+        file.write(
+                switch (part) {
+                    case PICTURE -> picture(picture.orElseThrow(), trace, instance);
+                    case HISTORY -> history(trace, instance);
+                    case ALL ->
+                            FileFormats.EXECUTION
+                                    .of(file.path())
+                                    .orElseThrow()
+                                    .bytes(execution(about, trace, instance));
+                });
+        return "Saved to " + file.path() + ".";
+    }
+
+    private byte[] history(Trace trace, Instance instance) {
+        var history =
+                HistoryDiagram.of(trace.last(), instance)
+                        .orElseThrow(() ->
+                                Failure.refused(
+                                        "no client history is recorded by the model "
+                                                + instance.model().name(),
+                                        "Record a History in a Ghost; see" + " docs/language.md."));
+        return FileFormats.HISTORY.of(file.path()).orElseThrow().bytes(history);
+    }
+
+    private byte[] picture(int number, Trace trace, Instance instance) {
+        if (number > trace.length()) {
+            throw Failure.refused(
+                    "the trace has no state %d; choose a state from 1 to %d"
+                            .formatted(number, trace.length()));
+        }
+        if (!StatePictures.isDrawn(instance)) {
+            throw Failure.refused(
+                    "no state picture is defined by the model " + instance.model().name(),
+                    "Add `record …(At<…> host) implements Picture`; see" + " docs/language.md.");
+        }
+        var state = trace.states().get(number - 1);
+        var diagram = PictureDiagram.of(StatePictures.of(instance, List.of(state))).getFirst();
+        return FileFormats.DRAWING
+                .of(file.path())
+                .orElseThrow()
+                .bytes(new PictureDrawing(diagram, PictureColours.LIGHT));
+    }
+
+    private static Execution execution(ItfFile about, Trace trace, Instance instance) {
+        var model = about.model().orElse(instance.model().name());
+        var title = about.verdict().map(verdict -> model + " – " + verdict).orElse(model);
+        var settings = new ArrayList<String>();
+        about.settings().forEach((name, value) -> settings.add(name + "=" + value));
+        return Execution.of(
+                title,
+                settings.isEmpty() ? List.of() : List.of(String.join("  ", settings)),
+                trace,
+                instance,
+                about.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
+    }
+}

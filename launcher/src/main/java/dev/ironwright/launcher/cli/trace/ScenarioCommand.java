@@ -1,0 +1,187 @@
+package dev.ironwright.launcher.cli.trace;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.scenario.PathFinder;
+import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ReplayResult;
+import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.Format;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.Options;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.ScenarioJson;
+import dev.ironwright.launcher.text.ScenarioText;
+import dev.ironwright.protocols.model.MistakeException;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The `scenario` command, which replays a scripted execution and can search from its last
+/// state.
+public final class ScenarioCommand implements Command {
+
+    private static final List<OptionSpec> OPTIONS =
+            Options.list(
+                    Options.value("--goal", "NAME", "continues with a shortest trace to this goal"),
+                    Options.value(
+                            "--violation", "NAME", "continues to a state that violates this claim"),
+                    Options.value(
+                            "--until",
+                            "CONDITION",
+                            "continues until this condition holds, such as",
+                            "'acceptor0.promised == 2 and learner0.learned != none'"),
+                    Options.set(),
+                    Options.network(),
+                    Options.workers(),
+                    Options.value(
+                            "--max-depth", "N", "limits the continuation to fewer than N steps"),
+                    Options.value("--max-states", "N", "stops after N distinct states"),
+                    Options.value("--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
+                    Options.format(),
+                    Options.scenario("writes the scenario and its continuation to a file"),
+                    OutputFile.forceOption(),
+                    Options.value(
+                            "--trace",
+                            "FILE.itf.json",
+                            "writes all steps in the Informal Trace Format;",
+                            "- writes them to standard output"));
+
+    @Override
+    public CommandSpec spec() {
+        return Options.spec(
+                        "Replays a scenario (a scripted execution), or lists the"
+                                + " built-in scenarios.",
+                        OPTIONS,
+                        List.of(
+                                "scenario",
+                                "scenario duelling-proposers",
+                                "scenario my.scenario --goal ValueIsLearned",
+                                "scenario paxos --until 'acceptor0.promised == 2'"))
+                .addPositional(
+                        Options.parameter(
+                                0,
+                                "0..1",
+                                Options.SCENARIO,
+                                "a built-in scenario, a .scenario file, or a model to"
+                                        + " start from its initial state"));
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions options, Console console) throws IOException {
+        var file = TraceFile.of(options);
+        var kept = ScenarioFile.of(options);
+        file.refuseBesideJson(options.format());
+        if (options.parameter(0).isEmpty()) {
+            return list(options, console);
+        }
+        var choice = ScenarioChoice.of(options.parameter(0).get());
+        var end = end(choice, options, file.isStandardOutput() ? console.aside() : console);
+        var trace = end.trace().map(all -> end.ready().trace(all, "replayed", Optional.empty()));
+        var written = file.write(trace, console);
+        boolean same = options.all("--set").isEmpty() && !options.has("--network");
+        var saved = kept.write(() -> same ? end.whole() : end.rebound(), console);
+        if (options.format() == Format.JSON) {
+            console.say(
+                    ScenarioJson.of(end.replayed(), end.way(), end.ready().instance(), trace)
+                            .toString());
+        }
+        written.note().ifPresent(console::note);
+        return Stream.of(end.exit(), written.exit(), saved)
+                .filter(code -> code != ExitCode.OK)
+                .findFirst()
+                .orElse(ExitCode.OK);
+    }
+
+    private static ExitCode list(ParsedOptions options, Console console) {
+        var all = new ScenarioList(ScenarioChoice.builtIn());
+        switch (options.format()) {
+            case TEXT -> console.say(all.lines(console.ink()));
+            default -> console.say(all.json().toString());
+        }
+        return ExitCode.OK;
+    }
+
+    /// The result of replaying a scenario and of the optional search for a continuation.
+    private record End(Ready ready, ReplayResult replayed, Optional<PathFinder.Way> way) {
+
+        ExitCode exit() {
+            if (!replayed.passed()) {
+                return ExitCode.DIFFERS;
+            }
+            return replayed.next().isPresent()
+                    ? ExitCode.LIMIT
+                    : way.map(ContinuationTarget::exit).orElse(ExitCode.OK);
+        }
+
+        private Optional<Trace> onward() {
+            return way.flatMap(it ->
+                    it instanceof PathFinder.Way.Found(var trace, var _)
+                            ? Optional.of(trace)
+                            : Optional.empty());
+        }
+
+        /// All steps, those of the way on included.
+        Optional<Trace> trace() {
+            return replayed.trace()
+                    .map(first ->
+                            onward().stream()
+                                    .flatMap(on -> on.transitions().stream())
+                                    .reduce(first, Trace::then, (one, _) -> one));
+        }
+
+        Optional<Scenario> whole() {
+            return Optional.of(
+                    onward().map(on -> replayed.scenario().then(ready.instance(), on))
+                            .orElse(replayed.scenario()));
+        }
+
+        /// The same within other bounds than its own.
+        Optional<Scenario> rebound() {
+            return whole().map(all -> all.within(ready.instance()));
+        }
+    }
+
+    private static End end(ScenarioChoice choice, ParsedOptions options, Console console) {
+        var onward = ContinuationTarget.of(options);
+        var ready = choice.load(options);
+        var text = new ScenarioText(ready.instance(), console.ink());
+        boolean tells = options.format() == Format.TEXT;
+        try {
+            var replayed = new Replay(ready.instance()).follow(choice.scenario());
+            if (tells) {
+                console.say(text.lines(replayed, choice.model()));
+                console.out().flush();
+            }
+            if (onward.isEmpty() || replayed.stop().isPresent()) {
+                return new End(ready, replayed, Optional.empty());
+            }
+            if (replayed.next().isPresent()) {
+                throw Failure.refused(
+                        "the scenario has open questions; answer them before"
+                                + " searching for a continuation");
+            }
+            var from = replayed.trace().orElseThrow().last();
+            var plan = options.search().plan();
+            var way = onward.get().from(from, ready, plan, console);
+            if (tells) {
+                console.say("");
+                console.say(LineWrapper.fold(text.way(way, onward.get().words()), "  "));
+                console.say(text.steps(way));
+            }
+            return new End(ready, replayed, Optional.of(way));
+        } catch (MistakeException e) {
+            throw Failure.mistaken(e, ready.loaded().sources());
+        }
+    }
+}

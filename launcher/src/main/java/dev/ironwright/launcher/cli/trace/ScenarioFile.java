@@ -1,0 +1,91 @@
+package dev.ironwright.launcher.cli.trace;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.report.FileChecksum;
+import dev.ironwright.invariants.scenario.Assertion;
+import dev.ironwright.invariants.scenario.Line;
+import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Implements `--scenario`, which saves an execution as an editable scenario file.
+public record ScenarioFile(Optional<OutputFile> output) {
+
+    /// Reads `--scenario`. A folder that is not there is better known before a long search.
+    public static ScenarioFile of(ParsedOptions options) {
+        return new ScenarioFile(
+                options.text("--scenario").map(name -> OutputFile.of("--scenario", name, options)));
+    }
+
+    /// Writes a scenario, when one is wanted and there is one.
+    public ExitCode write(Supplier<Optional<Scenario>> scenario, Console console) {
+        if (output.isEmpty()) {
+            return ExitCode.OK;
+        }
+        var file = output.get().path();
+        var text = scenario.get().map(Scenario::text);
+        if (text.isEmpty()) {
+            console.note("There is no scenario to write, so %s is unchanged.".formatted(file));
+            return ExitCode.OK;
+        }
+        try {
+            output.get().write(FileChecksum.inRemark(text.get()));
+        } catch (IOException e) {
+            console.note(
+                    "The scenario could not be written to %s: %s"
+                            .formatted(file, Failure.message(e)));
+            return ExitCode.SYSTEM;
+        }
+        console.note(
+                "The scenario is in %s; ./ironwright scenario %s replays it."
+                        .formatted(file, file));
+        return ExitCode.OK;
+    }
+
+    /// The counterexample of a verdict, with what it shows as an assertion at its end.
+    ///
+    /// @param found a command line that finds it again
+    public static Optional<Scenario> of(Ready ready, Verdict verdict, String found) {
+        return switch (verdict) {
+            case Verdict.Violated violated ->
+                    Optional.of(
+                            scenario(
+                                    ready,
+                                    violated.trace(),
+                                    "Counterexample to %s".formatted(violated.property()),
+                                    found,
+                                    new Assertion.Violates(violated.property())));
+            case Verdict.Deadlock(var trace) ->
+                    Optional.of(
+                            scenario(
+                                    ready,
+                                    trace,
+                                    "An execution that ends in deadlock",
+                                    found,
+                                    new Assertion.Stuck()));
+            case Verdict.Failed _,
+                    Verdict.Holds _,
+                    Verdict.HoldsWithin _,
+                    Verdict.NotLive _,
+                    Verdict.BrokenLink _,
+                    Verdict.Unreached _ ->
+                    Optional.empty();
+        };
+    }
+
+    private static Scenario scenario(
+            Ready ready, Trace trace, String title, String found, Assertion end) {
+        var story = "Found by " + found;
+        return Scenario.of(title, story, ready.spec(), ready.instance(), trace)
+                .and(new Line.Check(0, end));
+    }
+}

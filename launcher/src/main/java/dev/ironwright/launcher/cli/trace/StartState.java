@@ -1,0 +1,70 @@
+package dev.ironwright.launcher.cli.trace;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/// A state of a saved trace, written `FILE[:N]`, from which a search starts.
+///
+/// @param number the 1-based state number; empty for the last state
+public record StartState(String file, OptionalInt number) {
+
+    private static final Pattern PLACE = Pattern.compile("(.+):(\\d{1,9})");
+
+    /// Looks like a number, and is none that a state can have.
+    private static final Pattern NO_PLACE = Pattern.compile(".+:(-\\d+|\\d{10,})");
+
+    public static Optional<StartState> of(ParsedOptions options) {
+        return options.text("--from").map(StartState::parse);
+    }
+
+    public static StartState parse(String text) {
+        if (NO_PLACE.matcher(text).matches()) {
+            throw Failure.refused(
+                    "states are numbered from 1; correct the state number in " + text);
+        }
+        var match = PLACE.matcher(text);
+        return match.matches()
+                ? new StartState(match.group(1), OptionalInt.of(Integer.parseInt(match.group(2))))
+                : new StartState(text, OptionalInt.empty());
+    }
+
+    /// The execution to that state, which the model must accept.
+    public Trace execution(Instance instance) {
+        var answer = new ItfReplay(instance).follow(stored().story());
+        return switch (answer) {
+            case ItfReplay.Answer.Accepted(var trace) -> upTo(trace);
+            case ItfReplay.Answer.NoSuchStart _ -> throw refused("the initial state differs");
+            case ItfReplay.Answer.Refused(var sofar, var _, var _) ->
+                    throw refused("the model cannot take step " + TraceTree.number(sofar.length()));
+        };
+    }
+
+    public ItfFile stored() {
+        return ItfFile.read(TraceCommand.read(file));
+    }
+
+    private Failure refused(String why) {
+        return Failure.refused(
+                "cannot start from the trace, because %s: %s".formatted(why, file),
+                "Run ./ironwright trace " + file + " MODEL for details.");
+    }
+
+    private Trace upTo(Trace trace) {
+        int wanted = number.orElse(trace.length());
+        if (wanted < 1 || wanted > trace.length()) {
+            throw Failure.refused(
+                    "the trace has no state %d; choose a state from 1 to %d of %s"
+                            .formatted(wanted, trace.length(), file));
+        }
+        return new Trace(trace.initial(), trace.transitions().subList(0, wanted - 1));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.ironwright.launcher.cli.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.ironwright.launcher.cli.Commands;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+class CheckpointArgumentsTest {
+
+    private static final String LOCK = "dev.ironwright.samples.lock.Lock";
+
+    @TempDir private Path folder;
+
+    private static List<String> kept(String... words) {
+        var line = new CommandLine(Commands.described("check"));
+        return CheckpointArguments.words(new ParsedOptions(line.parseArgs(words)));
+    }
+
+    @Test
+    void keepsWhatWasAskedForAndNotWhereItIsSaved() {
+        assertEquals(
+                List.of("lock", "--set", "hosts=3", "--set", "lastEpoch=2", "--exact"),
+                kept(
+                        "lock",
+                        "--set",
+                        "hosts=3",
+                        "--checkpoint=lock",
+                        "--force",
+                        "--set",
+                        "lastEpoch=2",
+                        "--exact"));
+    }
+
+    @Test
+    void keepsFilesByTheirWholePathWithTheirVariant() {
+        var pom = Path.of("pom.xml").toAbsolutePath().toString();
+        assertEquals(List.of(pom + ":bug"), kept("pom.xml:bug"));
+        assertEquals(List.of("lock", "--trace", pom), kept("lock", "--trace", "pom.xml"));
+    }
+
+    /// As it was once kept, where a folder had the protocol's name.
+    @Test
+    void aFolderThatIsNoModelStandsForItsNamesake() throws IOException {
+        var namesake = Files.createDirectory(folder.resolve("lock")).toString();
+        var later = Map.of("--workers", List.of("2"));
+        assertEquals(
+                List.of("lock", "--exact", "--workers", "2"),
+                CheckpointArguments.words(List.of(namesake, "--exact"), LOCK, later));
+        assertEquals(
+                List.of(namesake), CheckpointArguments.words(List.of(namesake), "Lock", Map.of()));
+    }
+}

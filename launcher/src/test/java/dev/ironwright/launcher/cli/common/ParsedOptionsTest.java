@@ -1,0 +1,79 @@
+package dev.ironwright.launcher.cli.common;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.launcher.cli.Commands;
+import dev.ironwright.protocols.Network;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import picocli.CommandLine;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+class ParsedOptionsTest {
+
+    @ParameterizedTest
+    @CsvSource({"500ms, 500", "60s, 60000", "5m, 300000", "1h, 3600000"})
+    void readsTimes(String text, long millis) {
+        assertEquals(
+                Optional.of(Duration.ofMillis(millis)),
+                given("check", "lock", "--max-time", text).time("--max-time"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"60", "0s", "-1s", "1d", "s", "1.5s", "99999999999s"})
+    void refusesOtherTimes(String text) {
+        var options = given("check", "lock", "--max-time=" + text);
+        var thrown = assertThrows(OptionException.class, () -> options.time("--max-time"));
+        assertTrue(thrown.getMessage().contains("--max-time: " + text), thrown.getMessage());
+    }
+
+    @Test
+    void readsSettingsOfWhichTheLastCounts() {
+        var options = given("check", "x", "--set", "ids=3,1,2", "--set=n=1", "--set", "n=a=b");
+        assertEquals(Map.of("ids", "3,1,2", "n", "a=b"), options.settings("--set"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-3", "many", "99999999999"})
+    void refusesWhatIsNoCount(String text) {
+        var options = given("check", "x", "--workers=" + text);
+        assertThrows(OptionException.class, () -> options.number("--workers"));
+    }
+
+    @Test
+    void readsLargeNumbersWithUnderscores() {
+        assertEquals(
+                Optional.of(10_000_000_000L),
+                given("check", "x", "--max-states", "10_000_000_000").large("--max-states"));
+    }
+
+    @Test
+    void whatWasNotGivenIsNotThere() {
+        var options = given("check", "x");
+        assertEquals(Optional.empty(), options.text("--trace"));
+        assertEquals(Optional.empty(), options.network("--network"));
+        assertEquals(Format.TEXT, options.format());
+        assertEquals(Map.of(), options.settings("--set"));
+    }
+
+    @Test
+    void readsNetworks() {
+        assertEquals(
+                Optional.of(Network.UNORDERED_LOSSY),
+                given("check", "x", "--network", "unordered-lossy").network("--network"));
+    }
+
+    private static ParsedOptions given(String command, String... words) {
+        return new ParsedOptions(new CommandLine(Commands.described(command)).parseArgs(words));
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ironwright.launcher.cli.common;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.ironwright.explorer.Control;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+class TimeLimitTest {
+
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private final Control control = new Control();
+    private final CountDownLatch never = new CountDownLatch(1);
+
+    private int hang() {
+        try {
+            never.await();
+            return 0;
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void whatIsDoneInTimeIsThere() {
+        assertEquals(Optional.of(7), new TimeLimit(LONG, control).wait("test", () -> 7));
+    }
+
+    @Test
+    void anInterruptLeavesIt() {
+        var limit = new TimeLimit(LONG, control);
+        assertEquals(
+                Optional.empty(),
+                limit.wait(
+                        "test",
+                        () -> {
+                            control.stop();
+                            return hang();
+                        }));
+    }
+
+    @Test
+    void soDoesTheTimeLimit() {
+        var limit = new TimeLimit(Duration.ofMillis(20), control);
+        assertEquals(Optional.empty(), limit.wait("test", this::hang));
+    }
+
+    @Test
+    void aModelThatIsNotLoadedInTimeIsAFailureOfItsOwn() {
+        var limit = new TimeLimit(Duration.ofMillis(20));
+        var thrown = assertThrows(Failure.class, () -> limit.load(this::hang));
+        assertEquals(ExitCode.LIMIT, thrown.exit());
+    }
+
+    @Test
+    void whatItThrowsIsThrownOn() {
+        var limit = new TimeLimit(LONG, control);
+        assertThrows(
+                Failure.class,
+                () ->
+                        limit.wait(
+                                "test",
+                                () -> {
+                                    throw Failure.refused("no such model");
+                                }));
+    }
+}

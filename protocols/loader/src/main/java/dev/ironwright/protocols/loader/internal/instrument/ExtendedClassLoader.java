@@ -1,0 +1,91 @@
+package dev.ironwright.protocols.loader.internal.instrument;
+
+import dev.ironwright.protocols.internal.ModelAssertions;
+import dev.ironwright.protocols.loader.ExactArithmetic;
+import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Enumeration;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reloads a model's classes together with a folder of `java.util.ServiceLoader` providers,
+/// which take precedence over the model's own providers.
+public final class ExtendedClassLoader extends URLClassLoader {
+
+    private final String home;
+
+    /// @param model the protocol's class as it is loaded now
+    /// @param classes the folder with the other classes, and with their `META-INF/services`
+    public ExtendedClassLoader(Class<?> model, Path classes) throws IOException {
+        super("extended model", new URL[] {classes.toUri().toURL()}, model.getClassLoader());
+        home = model.getPackageName();
+        ModelAssertions.enable(this);
+    }
+
+    /// The same model of the classes that are loaded here.
+    public Model model(Model known) {
+        var nested = Model.parts(known.type()).collect(Collectors.toSet());
+        var beside =
+                Stream.concat(
+                                known.actions().stream().map(ActionType::record),
+                                known.claims().stream().map(ClaimType::record))
+                        .filter(each -> !nested.contains(each))
+                        .<Class<?>>map(this::own)
+                        .toList();
+        return Model.of(own(known.type()), beside);
+    }
+
+    private Class<?> own(Class<?> type) {
+        try {
+            return loadClass(type.getName());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("cannot reload the class " + type.getName(), e);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            var loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            if (findResource(file(name)) != null) {
+                return findClass(name);
+            }
+            var code = ofModel(name);
+            return code == null
+                    ? super.loadClass(name, resolve)
+                    : defineClass(name, code, 0, code.length);
+        }
+    }
+
+    private static String file(String name) {
+        return name.replace('.', '/') + ".class";
+    }
+
+    private byte @Nullable [] ofModel(String name) {
+        if (!(home.isEmpty() ? name.indexOf('.') < 0 : name.startsWith(home + "."))) {
+            return null;
+        }
+        try (var file = getParent().getResourceAsStream(file(name))) {
+            return file == null ? null : ExactArithmetic.in(file.readAllBytes(), this);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        return findResource(name) == null ? super.getResources(name) : findResources(name);
+    }
+}

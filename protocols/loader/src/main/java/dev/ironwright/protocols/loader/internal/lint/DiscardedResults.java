@@ -1,0 +1,115 @@
+package dev.ironwright.protocols.loader.internal.lint;
+
+import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Link;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Part;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.history.History;
+import dev.ironwright.protocols.loader.internal.lint.ReachableCode.Located;
+
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Finds calls that build an immutable value and discard it, such as `move.send(…);`.
+///
+/// The scan reads bytecode, where types are resolved and lambdas are ordinary methods.
+record DiscardedResults(ReachableCode code) {
+
+    /// Discarding a value of these types removes steps or claims from the model.
+    private static final List<Class<?>> ESSENTIAL =
+            List.of(
+                    Setup.class,
+                    Faults.class,
+                    Outcome.class,
+                    History.class,
+                    Part.class,
+                    Link.class,
+                    Ghost.class);
+
+    Stream<IneffectiveCode> find() {
+        var all = code.instructions();
+        return IntStream.range(1, all.size())
+                .filter(i -> discards(all.get(i - 1), all.get(i)))
+                .mapToObj(i -> all.get(i - 1))
+                .flatMap(at -> at.target().flatMap(method -> finding(at, method)).stream());
+    }
+
+    /// A method reference discards its result when it implements a void method.
+    private static boolean discards(Located at, Located next) {
+        if (at.instruction() instanceof InvokeDynamicInstruction call) {
+            return at.isLambda()
+                    && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc implemented
+                    && implemented.returnType().equals(ConstantDescs.CD_void);
+        }
+        return next.instruction().opcode() == Opcode.POP;
+    }
+
+    private Optional<IneffectiveCode> finding(Located at, MemberRefEntry method) {
+        return result(method)
+                .filter(type -> isEssential(type) || isModifiedCopy(method, type))
+                .filter(_ -> !returnsArgument(method))
+                .map(type ->
+                        new IneffectiveCode(
+                                at.site(),
+                                "the result of %s(…) is discarded"
+                                        .formatted(method.name().stringValue()),
+                                ("%s is immutable, so the call changes nothing. Return the"
+                                                + " result or assign it, or remove the call.")
+                                        .formatted(type.getSimpleName()),
+                                isEssential(type) && !isAssumption(method)));
+    }
+
+    private Optional<Class<?>> result(MemberRefEntry method) {
+        return code.type(MethodTypeDesc.ofDescriptor(method.type().stringValue()).returnType());
+    }
+
+    private static boolean isEssential(Class<?> type) {
+        return ESSENTIAL.stream().anyMatch(it -> it.isAssignableFrom(type));
+    }
+
+    /// True for a method of a value type that returns that type, such as `self.withTerm(2)`.
+    private boolean isModifiedCopy(MemberRefEntry method, Class<?> result) {
+        return (result.isRecord() || result.isSealed())
+                && code.type(method.owner().asSymbol())
+                        .filter(it -> it.isAssignableFrom(result) || result.isAssignableFrom(it))
+                        .isPresent();
+    }
+
+    /// True for a method of the model that builds no result, such as a validator.
+    private boolean returnsArgument(MemberRefEntry method) {
+        var body = code.body(method);
+        return !body.isEmpty()
+                && IntStream.range(1, body.size())
+                        .filter(i -> body.get(i).instruction().opcode() == Opcode.ARETURN)
+                        .allMatch(i -> body.get(i - 1).instruction() instanceof LoadInstruction)
+                && body.stream()
+                        .flatMap(at -> at.target().stream())
+                        .noneMatch(called -> builds(called, result(method).orElseThrow()));
+    }
+
+    private boolean builds(MemberRefEntry called, Class<?> type) {
+        var built =
+                called.name().equalsString(ConstantDescs.INIT_NAME)
+                        ? code.type(called.owner().asSymbol())
+                        : result(called);
+        return built.filter(type::isAssignableFrom).isPresent();
+    }
+
+    /// Losing symmetry or fairness only adds states and behaviours, so "Holds" stays correct.
+    private boolean isAssumption(MemberRefEntry method) {
+        var name = method.name().stringValue().toLowerCase(Locale.ROOT);
+        return code.type(method.owner().asSymbol()).filter(Setup.class::equals).isPresent()
+                && (name.contains("fair") || name.equals("symmetric") || name.equals("roundrobin"));
+    }
+}

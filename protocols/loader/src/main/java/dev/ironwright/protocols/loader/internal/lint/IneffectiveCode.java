@@ -1,0 +1,34 @@
+package dev.ironwright.protocols.loader.internal.lint;
+
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Mistake;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Code in a model that compiles but has no effect on the check.
+///
+/// @param unsound true if it can hide a violation, so that the model must be rejected
+record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean unsound) {
+
+    static List<IneffectiveCode> in(ModelClasses classes) {
+        var code = new ReachableCode(classes);
+        return Stream.concat(
+                        new DiscardedResults(code).find(),
+                        new LocalDeclarations(code).find(classes.all()))
+                .distinct()
+                .toList();
+    }
+
+    Mistake mistake() {
+        return new Mistake(Mistake.Kind.MALFORMED, site, problem, remedy);
+    }
+
+    Diagnostic warning(Sources sources) {
+        var message = problem + ". " + remedy;
+        return sources.locate(site)
+                .map(span -> Diagnostic.of(span.file(), site.line(), 0, message))
+                .orElseGet(() -> Diagnostic.of(site.type(), message));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.ironwright.protocols.loader.internal.lint;
+
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.internal.source.TypeNames;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The modelling errors that static analysis finds in a model.
+///
+/// @param mistakes the errors, in source order
+/// @param warnings lesser findings, such as ignored claims and files that could not be scanned
+public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
+
+    public static MistakeScan of(ModelClasses classes, Sources sources) {
+        var values = new ValueTypes(Set.copyOf(classes.all()));
+        var fields = new StaticFields(values);
+        var found = new ArrayList<Mistake>();
+        malformed(classes).ifPresent(found::add);
+        found.addAll(UndeclaredRecords.in(classes));
+        found.addAll(StateTypeCheck.mistakes(classes));
+        classes.all().stream().flatMap(fields::in).forEach(found::add);
+        var warnings = new ArrayList<Diagnostic>();
+        UnnestedRecords.of(classes).left().forEach(left -> warnings.add(left.warning(sources)));
+        if (found.isEmpty()) {
+            warnings.addAll(UnreceivedMessages.warnings(classes, sources));
+        }
+        for (var code : IneffectiveCode.in(classes)) {
+            if (code.unsound()) {
+                found.add(code.mistake());
+            } else {
+                warnings.add(code.warning(sources));
+            }
+        }
+        for (var file : sources.parsed()) {
+            if (file.problem().isPresent()) {
+                warnings.add(file.problem().get());
+            } else {
+                var names = new TypeNames(file, classes.protocol().getClassLoader());
+                fields.in(file, names).forEach(found::add);
+                found.addAll(ImpureCalls.in(file, names));
+                IdentityEquals.in(file).forEach(found::add);
+                StateMutationCheck.in(file).forEach(found::add);
+            }
+        }
+        return new MistakeScan(inOrder(found, sources), warnings);
+    }
+
+    private static Optional<Mistake> malformed(ModelClasses classes) {
+        try {
+            var _ = classes.model();
+            return Optional.empty();
+        } catch (MistakeException e) {
+            return Optional.of(e.mistake());
+        }
+    }
+
+    /// In the order of the text. A place is named once for each rule that it breaks: the classes and
+    /// the source may both tell of it.
+    private static List<Mistake> inOrder(List<Mistake> mistakes, Sources sources) {
+        record Place(Mistake.Site site, String rule) {}
+        var first = new LinkedHashMap<Place, Mistake>();
+        for (var mistake : mistakes) {
+            var placed = sources.place(mistake);
+            first.putIfAbsent(new Place(placed.site(), placed.what()), placed);
+        }
+        return first.values().stream()
+                .sorted(
+                        Comparator.<Mistake>comparingInt(each -> sources.indexOf(each.site()))
+                                .thenComparingInt(each -> each.site().line()))
+                .toList();
+    }
+}

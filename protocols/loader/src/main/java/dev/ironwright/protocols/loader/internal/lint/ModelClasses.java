@@ -1,0 +1,166 @@
+package dev.ironwright.protocols.loader.internal.lint;
+
+import com.google.common.collect.Maps;
+
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
+import dev.ironwright.protocols.model.Model;
+
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A loaded protocol class and all other classes of its model.
+public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
+
+    /// Loads these classes anew and finds the one that is the model.
+    ///
+    /// @param where the file, for messages
+    /// @throws LoadException when there is none, or several
+    public static ModelClasses of(
+            Map<String, byte[]> classFiles, String where, List<Path> classPath) {
+        return of(classFiles, where, classPath, _ -> true);
+    }
+
+    /// The same for a jar, which may hold libraries too: the model is the protocol's package and
+    /// the packages that have actions or claims.
+    public static ModelClasses ofJar(
+            Map<String, byte[]> classFiles, String where, List<Path> classPath) {
+        var plain = of(classFiles, where, classPath, _ -> false);
+        var isNear =
+                plain.all.stream()
+                        .filter(UnnestedRecords::isPart)
+                        .map(Class::getPackageName)
+                        .distinct()
+                        .map(ModelClasses::isIn)
+                        .reduce(isIn(plain.protocol.getPackageName()), Predicate::or);
+        var classes = of(classFiles, where, classPath, isNear);
+        var near = classes.all.stream().filter(type -> isNear.test(type.getName())).toList();
+        return new ModelClasses(classes.protocol, near);
+    }
+
+    /// Reloads a protocol. The classes around it, such as a test, and the other protocols nested in
+    /// those are not part of its model.
+    ///
+    /// @param model the names of the classes that may belong to the model
+    /// @param protocol as it is loaded now
+    public static ModelClasses of(
+            Map<String, byte[]> classFiles, Set<String> model, Class<?> protocol) {
+        var loaded =
+                load(
+                        Maps.filterKeys(classFiles, model::contains),
+                        new ModelClassLoader(classFiles, _ -> true),
+                        new ArrayList<>());
+        var own =
+                loaded.stream()
+                        .filter(type -> type.getName().equals(protocol.getName()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new LoadException(
+                                        "cannot find the class file of " + protocol.getName()));
+        return new ModelClasses(
+                own, loaded.stream().filter(type -> !isTestCode(type, own)).toList());
+    }
+
+    private static boolean isTestCode(Class<?> type, Class<?> protocol) {
+        if (type.getNestHost() != protocol.getNestHost()) {
+            return false;
+        }
+        var around =
+                Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass).toList();
+        return around.stream().noneMatch(each -> each.isAssignableFrom(protocol))
+                && (protocol.getName().startsWith(type.getName() + "$")
+                        || around.stream()
+                                .anyMatch(each ->
+                                        each.isAnonymousClass()
+                                                || each.isLocalClass()
+                                                || (Protocol.class.isAssignableFrom(each)
+                                                        && !Specification.class.isAssignableFrom(
+                                                                each))));
+    }
+
+    /// True of the names of classes in a package and below it.
+    public static Predicate<String> isIn(String home) {
+        return name -> home.isEmpty() ? name.indexOf('.') < 0 : name.startsWith(home + ".");
+    }
+
+    private static ModelClasses of(
+            Map<String, byte[]> classFiles,
+            String where,
+            List<Path> classPath,
+            Predicate<String> isModel) {
+        var broken = new ArrayList<String>();
+        var classes =
+                load(classFiles, new ModelClassLoader(classFiles, isModel, classPath), broken);
+        return new ModelClasses(protocol(classes, broken, where), classes);
+    }
+
+    /// @param broken takes the names of those that cannot be loaded
+    private static List<Class<?>> load(
+            Map<String, byte[]> classFiles, ClassLoader loader, List<String> broken) {
+        var classes = new ArrayList<Class<?>>();
+        for (var name : classFiles.keySet().stream().sorted().toList()) {
+            try {
+                classes.add(Class.forName(name, false, loader));
+            } catch (ClassNotFoundException | LinkageError e) {
+                broken.add(name + " (" + e.getMessage() + ")");
+            }
+        }
+        return List.copyOf(classes);
+    }
+
+    public Model model() {
+        return Model.of(protocol, UnnestedRecords.of(this).taken());
+    }
+
+    private static Class<?> protocol(List<Class<?>> classes, List<String> broken, String where) {
+        var protocols = choose(classes.stream().filter(ModelClasses::isProtocol).toList(), where);
+        if (protocols.size() == 1) {
+            return protocols.getFirst();
+        }
+        var names = protocols.stream().map(Class::getName).toList();
+        var rule =
+                names.isEmpty()
+                        ? "no class implements Protocol (classes found: %d%s);"
+                                        .formatted(classes.size(), unusable(broken))
+                                + " write `public final class … implements Protocol<Bounds>`"
+                        : "the model contains several protocols: %s; load them one at a time"
+                                .formatted(names);
+        throw new LoadException(
+                "cannot determine which protocol to load from " + where,
+                List.of(Diagnostic.of(where, rule)));
+    }
+
+    /// Of several, the one that the file is named after, or those that are no specification.
+    private static List<Class<?>> choose(List<Class<?>> protocols, String where) {
+        var file = String.valueOf(Path.of(where).getFileName());
+        var named =
+                protocols.stream()
+                        .filter(type -> file.equals(type.getSimpleName() + ".java"))
+                        .toList();
+        var refined =
+                protocols.stream()
+                        .filter(type -> !Specification.class.isAssignableFrom(type))
+                        .toList();
+        return named.size() == 1 ? named : refined.isEmpty() ? protocols : refined;
+    }
+
+    private static String unusable(List<String> broken) {
+        return broken.isEmpty() ? "" : "; failed to load: " + broken;
+    }
+
+    static boolean isProtocol(Class<?> type) {
+        return Protocol.class.isAssignableFrom(type)
+                && !type.isInterface()
+                && !Modifier.isAbstract(type.getModifiers());
+    }
+}

@@ -1,0 +1,177 @@
+package dev.ironwright.protocols.loader.internal.lint;
+
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.Model;
+
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.constant.ClassDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The bytecode that a model may run, without the tests and other protocols compiled with it.
+///
+/// All overridable methods of a class count as reachable once the class is used.
+final class ReachableCode {
+
+    /// An instruction and its source location.
+    record Located(Class<?> type, String method, int line, Instruction instruction) {
+
+        Mistake.Site site() {
+            var member = method.replaceAll("^lambda\\$(.*)\\$\\d+$|^<.*", "$1");
+            return new Mistake.Site(
+                    type.getName(), member, line, Optional.empty(), Optional.empty());
+        }
+
+        /// The method that the instruction calls, or that its lambda or method reference runs.
+        Optional<MemberRefEntry> target() {
+            return switch (instruction) {
+                case InvokeInstruction call -> Optional.of(call.method());
+                case InvokeDynamicInstruction call
+                        when isLambda()
+                                && call.invokedynamic().bootstrap().arguments().get(1)
+                                        instanceof MethodHandleEntry handle ->
+                        Optional.of(handle.reference());
+                default -> Optional.empty();
+            };
+        }
+
+        boolean isLambda() {
+            return instruction instanceof InvokeDynamicInstruction call
+                    && call.bootstrapMethod().owner().displayName().equals("LambdaMetafactory");
+        }
+    }
+
+    private record Method(Class<?> type, MethodModel model) {
+
+        List<Located> body() {
+            var body = new ArrayList<Located>();
+            int line = 0;
+            for (var element : model.code().map(it -> it.elementList()).orElse(List.of())) {
+                if (element instanceof LineNumber number) {
+                    line = number.line();
+                } else if (element instanceof Instruction instruction) {
+                    body.add(
+                            new Located(type, model.methodName().stringValue(), line, instruction));
+                }
+            }
+            return body;
+        }
+    }
+
+    private final ClassLoader loader;
+    private final Map<String, Class<?>> own = new LinkedHashMap<>();
+    private final Map<Class<?>, List<Method>> used = new LinkedHashMap<>();
+    private final Deque<Method> pending = new ArrayDeque<>();
+    private final Set<Method> visited = new HashSet<>();
+    private final List<Located> instructions = new ArrayList<>();
+
+    ReachableCode(ModelClasses classes) {
+        loader = classes.protocol().getClassLoader();
+        classes.all().forEach(type -> own.put(type.getName().replace('.', '/'), type));
+        use(classes.protocol());
+        Model.parts(classes.protocol()).forEach(this::use);
+        UnnestedRecords.of(classes).taken().forEach(this::use);
+        while (!pending.isEmpty()) {
+            var method = pending.remove();
+            if (visited.add(method)) {
+                method.body().forEach(this::visit);
+            }
+        }
+    }
+
+    /// The reachable instructions; those of one method are consecutive.
+    List<Located> instructions() {
+        return instructions;
+    }
+
+    /// The instructions of all used classes, including methods that are never called.
+    List<Located> declared() {
+        return used.values().stream()
+                .flatMap(List::stream)
+                .flatMap(method -> method.body().stream())
+                .toList();
+    }
+
+    boolean uses(Class<?> type) {
+        return used.containsKey(type);
+    }
+
+    /// The instructions of a method of the model; empty for any other method.
+    List<Located> body(MemberRefEntry method) {
+        return resolve(method).map(Method::body).orElse(List.of());
+    }
+
+    /// Loads a class of the model or of Ironwright without initializing it; empty for others.
+    Optional<Class<?>> type(ClassDesc type) {
+        if (!type.isClassOrInterface()) {
+            return Optional.empty();
+        }
+        var descriptor = type.descriptorString();
+        var name = descriptor.substring(1, descriptor.length() - 1);
+        if (own.containsKey(name) || !name.startsWith("dev/ironwright/protocols/")) {
+            return Optional.ofNullable(own.get(name));
+        }
+        try {
+            return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
+        } catch (ClassNotFoundException e) {
+            throw new TypeNotPresentException(name, e);
+        }
+    }
+
+    private void visit(Located at) {
+        instructions.add(at);
+        var member =
+                at.instruction instanceof FieldInstruction field
+                        ? Optional.<MemberRefEntry>of(field.field())
+                        : at.target();
+        member.map(it -> own.get(it.owner().asInternalName())).ifPresent(this::use);
+        at.target().flatMap(this::resolve).ifPresent(pending::add);
+    }
+
+    private void use(Class<?> type) {
+        if (uses(type) || !own.containsKey(type.getName().replace('.', '/'))) {
+            return;
+        }
+        var declared = ClassReferences.classFile(type).map(ClassModel::methods).orElse(List.of());
+        var methods = declared.stream().map(method -> new Method(type, method)).toList();
+        used.put(type, methods);
+        for (var method : methods) {
+            var flags = method.model.flags();
+            if (method.model.methodName().stringValue().startsWith("<")
+                    || !(flags.has(AccessFlag.STATIC) || flags.has(AccessFlag.PRIVATE))) {
+                pending.add(method);
+            }
+        }
+        Optional.ofNullable(type.getSuperclass()).ifPresent(this::use);
+        List.of(type.getInterfaces()).forEach(this::use);
+    }
+
+    private Optional<Method> resolve(MemberRefEntry member) {
+        var type = own.get(member.owner().asInternalName());
+        for (; type != null; type = type.getSuperclass()) {
+            for (var method : used.getOrDefault(type, List.of())) {
+                if (method.model.methodName().equalsString(member.name().stringValue())
+                        && method.model.methodType().equalsString(member.type().stringValue())) {
+                    return Optional.of(method);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.ironwright.protocols.loader.internal.source;
+
+import com.google.common.collect.ImmutableList;
+
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.loader.LoadException;
+
+import org.jspecify.annotations.NullMarked;
+import org.pcollections.PCollection;
+
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Locates the jars and class folders that models are compiled against.
+///
+/// Models may use only the modelling API and a few libraries, so each entry is located through
+/// one of its classes instead of using this process's class path.
+public final class ClassPath {
+
+    private ClassPath() {}
+
+    /// What every model may use besides the JDK: the protocols, their null marks, Guava and PCollections.
+    public static List<Path> ofModels() {
+        return Stream.of(Protocol.class, NullMarked.class, ImmutableList.class, PCollection.class)
+                .flatMap(type -> placeOf(type).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// The jar or folder that this class came from; nothing for a class of the JDK.
+    public static Optional<Path> placeOf(Class<?> type) {
+        var source = type.getProtectionDomain().getCodeSource();
+        if (source == null || source.getLocation() == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Path.of(source.getLocation().toURI()));
+        } catch (URISyntaxException e) {
+            throw new LoadException(
+                    "cannot locate the class %s: %s is not a valid folder or jar location"
+                            .formatted(type.getName(), source.getLocation()),
+                    e);
+        }
+    }
+
+    /// The class files in a jar or folder, by binary name.
+    public static Map<String, byte[]> classesIn(Path entry) {
+        return Files.isDirectory(entry)
+                ? Jar.classes(entry.resolve("."))
+                : Jar.inside(entry, Jar::classes);
+    }
+}

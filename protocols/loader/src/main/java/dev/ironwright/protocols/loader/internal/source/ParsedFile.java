@@ -1,0 +1,135 @@
+package dev.ironwright.protocols.loader.internal.source;
+
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.ParserConfiguration;
+import com.github.javaparser.ParserConfiguration.LanguageLevel;
+import com.github.javaparser.Problem;
+import com.github.javaparser.TokenRange;
+import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.body.FieldDeclaration;
+import com.github.javaparser.ast.body.TypeDeclaration;
+import com.github.javaparser.ast.nodeTypes.NodeWithName;
+import com.github.javaparser.ast.nodeTypes.NodeWithSimpleName;
+import com.github.javaparser.printer.DefaultPrettyPrinter;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.model.Mistake;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A Java file and its syntax tree, which may be incomplete after a parse error.
+public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> problems) {
+
+    /// A variant and an edit leave most files of a model as they were. Nobody changes a tree.
+    private static final Cache<SourceFile, ParsedFile> LATEST =
+            CacheBuilder.newBuilder().maximumSize(64).softValues().build();
+
+    public static ParsedFile of(SourceFile file) {
+        var known = LATEST.getIfPresent(file);
+        if (known != null) {
+            return known;
+        }
+        var parsed = parsed(file);
+        LATEST.put(file, parsed);
+        return parsed;
+    }
+
+    private static ParsedFile parsed(SourceFile file) {
+        var configuration =
+                new ParserConfiguration()
+                        .setLanguageLevel(LanguageLevel.JAVA_25)
+                        .setAttributeComments(false);
+        var result = new JavaParser(configuration).parse(file.text());
+        var unit = result.getResult().orElseGet(CompilationUnit::new);
+        // Without one, a tree makes its printer when it is first needed, which may be in two
+        // threads.
+        unit.printer(new DefaultPrettyPrinter());
+        return new ParsedFile(file, unit, result.getProblems());
+    }
+
+    /// The file's package; empty when it names none.
+    public String packageName() {
+        return unit.getPackageDeclaration().map(NodeWithName::getNameAsString).orElse("");
+    }
+
+    /// The top-level types and those nested in them; not the local ones, which nobody names.
+    public List<DeclaredType> types() {
+        return unit.stream()
+                .filter(ParsedFile::isNamedType)
+                .<TypeDeclaration<?>>map(node -> (TypeDeclaration<?>) node)
+                .map(type -> new DeclaredType(binaryName(type), this, type))
+                .toList();
+    }
+
+    private static boolean isNamedType(Node node) {
+        return node instanceof TypeDeclaration<?> type
+                && type.getParentNode()
+                        .filter(in -> in instanceof CompilationUnit || isNamedType(in))
+                        .isPresent();
+    }
+
+    private String binaryName(Node type) {
+        var name = ((TypeDeclaration<?>) type).getNameAsString();
+        return type.getParentNode()
+                .filter(TypeDeclaration.class::isInstance)
+                .map(in -> binaryName(in) + "$" + name)
+                .orElse(packageName().isEmpty() ? name : packageName() + "." + name);
+    }
+
+    /// Where a node is: the innermost type with a name, its member, and the line.
+    public Mistake.Site siteOf(Node node) {
+        var type = chain(node).filter(ParsedFile::isNamedType).findFirst().map(this::binaryName);
+        var member = chain(node).takeWhile(each -> !isNamedType(each)).reduce((_, outer) -> outer);
+        return new Mistake.Site(
+                type.orElse(""),
+                member.map(ParsedFile::nameOf).orElse(""),
+                lineOf(node),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static Stream<Node> chain(Node node) {
+        return Stream.concat(Stream.of(node), around(node));
+    }
+
+    private static String nameOf(Node member) {
+        return switch (member) {
+            case FieldDeclaration field -> field.getVariable(0).getNameAsString();
+            case NodeWithSimpleName<?> named -> named.getNameAsString();
+            default -> "";
+        };
+    }
+
+    /// What a node is in, from the inside out.
+    public static Stream<Node> around(Node node) {
+        return Stream.iterate(
+                        node.getParentNode(), Optional::isPresent, n -> n.get().getParentNode())
+                .flatMap(Optional::stream);
+    }
+
+    static int lineOf(Node node) {
+        return node.getBegin().map(begin -> begin.line).orElse(0);
+    }
+
+    /// What kept the file from being parsed: the parser does not know all that the compiler does.
+    public Optional<Diagnostic> problem() {
+        return problems.stream().findFirst().map(this::unscanned);
+    }
+
+    private Diagnostic unscanned(Problem problem) {
+        var begin = problem.getLocation().flatMap(TokenRange::toRange).map(range -> range.begin);
+        return Diagnostic.of(
+                file,
+                begin.map(at -> at.line).orElse(0),
+                begin.map(at -> at.column).orElse(0),
+                "this file was not scanned for clocks, randomness, input and output"
+                        + " because the scanner cannot parse this syntax. If this is a local"
+                        + " enum, make it a member of the class.");
+    }
+}

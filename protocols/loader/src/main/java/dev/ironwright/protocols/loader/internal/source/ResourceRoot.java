@@ -1,0 +1,105 @@
+package dev.ironwright.protocols.loader.internal.source;
+
+import com.google.common.collect.ImmutableListMultimap;
+
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.SourceFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.jar.JarFile;
+import java.util.zip.ZipEntry;
+
+/// A class path entry, either a folder or a jar, from which text resources can be listed and
+/// read.
+sealed interface ResourceRoot {
+
+    /// The names of the files in a folder, sorted; none when there is no such folder.
+    ///
+    /// @param folder from the root, with slashes
+    List<String> names(String folder);
+
+    /// A file, by its name.
+    SourceFile read(String folder, String name);
+
+    /// What lies where a class of the running program came from. A jar stays open: much is read from
+    /// it in a row, and nobody changes it.
+    static ResourceRoot of(Path place) {
+        return Files.isDirectory(place)
+                ? new Folder(place)
+                : OpenJar.ALL.computeIfAbsent(place, OpenJar::of);
+    }
+
+    /// A class folder on the class path.
+    record Folder(Path root) implements ResourceRoot {
+
+        @Override
+        public List<String> names(String folder) {
+            var there = root.resolve(folder);
+            return Files.isDirectory(there)
+                    ? SourceReader.inside(there, Files::isRegularFile).stream()
+                            .map(file -> String.valueOf(file.getFileName()))
+                            .toList()
+                    : List.of();
+        }
+
+        @Override
+        public SourceFile read(String folder, String name) {
+            return SourceReader.read(root.resolve(folder).resolve(name), name);
+        }
+    }
+
+    /// A jar that stays open. It is not read as a zip file system, which closes permanently
+    /// when a reading thread is interrupted.
+    ///
+    /// @param names the file names in each folder
+    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names)
+            implements ResourceRoot {
+
+        private static final ConcurrentMap<Path, OpenJar> ALL = new ConcurrentHashMap<>();
+
+        private static OpenJar of(Path file) {
+            try {
+                var jar = new JarFile(file.toFile());
+                var names = ImmutableListMultimap.<String, String>builder();
+                jar.stream()
+                        .filter(entry -> !entry.isDirectory())
+                        .map(ZipEntry::getName)
+                        .sorted()
+                        .forEach(name -> {
+                            int slash = name.lastIndexOf('/');
+                            names.put(
+                                    name.substring(0, Math.max(0, slash)),
+                                    name.substring(slash + 1));
+                        });
+                return new OpenJar(jar, names.build());
+            } catch (IOException e) {
+                throw new LoadException(
+                        "the jar cannot be read: %s (%s); check that it is a valid jar file"
+                                .formatted(file, e.getMessage()),
+                        e);
+            }
+        }
+
+        @Override
+        public List<String> names(String folder) {
+            return names.get(folder);
+        }
+
+        @Override
+        public SourceFile read(String folder, String name) {
+            return SourceReader.read(
+                    name,
+                    () -> {
+                        var entry = jar.getJarEntry(folder + "/" + name);
+                        try (var in = jar.getInputStream(entry)) {
+                            return in.readAllBytes();
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package dev.ironwright.protocols.loader.internal.source;
+
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.UndecodableException;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// Reads source files and folders, and reports I/O and encoding errors as [LoadException]s.
+public final class SourceReader {
+
+    private static final Pattern PROTOCOL =
+            Pattern.compile("\\bimplements\\b[^{]*\\bProtocol\\s*<");
+
+    /// Supplies the contents of a file.
+    @FunctionalInterface
+    interface ByteSource {
+        byte[] read() throws IOException;
+    }
+
+    private SourceReader() {}
+
+    /// One file, under the name that the user gave it.
+    public static SourceFile read(Path file) {
+        return read(file, file.toString());
+    }
+
+    public static SourceFile read(Path file, String name) {
+        return read(name, () -> Files.readAllBytes(file));
+    }
+
+    static SourceFile read(String name, ByteSource file) {
+        try {
+            return new SourceFile(name, TextFile.decode(file.read()));
+        } catch (NoSuchFileException e) {
+            throw new LoadException("no such file: " + name, e);
+        } catch (UndecodableException e) {
+            throw new LoadException(
+                    "the file cannot be read: %s, %s".formatted(name, e.getMessage()),
+                    List.of(new Diagnostic(name, e.line(), e.column(), e.rule(), "")));
+        } catch (IOException e) {
+            throw new LoadException(
+                    "the file cannot be read: %s (%s); check its permissions"
+                            .formatted(name, e.getMessage()),
+                    e);
+        }
+    }
+
+    /// The name of a Java file without its ending.
+    static String stem(Path javaFile) {
+        var name = String.valueOf(javaFile.getFileName());
+        return name.substring(0, name.length() - ".java".length());
+    }
+
+    /// The Java files in a folder and below it, that of the protocol first.
+    ///
+    /// A Maven or Gradle project stands for its main sources: its tests need more than a model may use.
+    public static List<SourceFile> sources(Path folder) {
+        var main = folder.resolve("src/main/java");
+        // A link to a folder is no folder; the dot makes it one.
+        var found =
+                below(
+                                (Files.isDirectory(main) ? main : folder).resolve("."),
+                                SourceReader::isSource)
+                        .stream()
+                        .map(file -> read(file, file.normalize().toString()))
+                        .sorted(Comparator.comparing(file -> !PROTOCOL.matcher(file.text()).find()))
+                        .toList();
+        if (found.isEmpty()) {
+            throw new LoadException(
+                    "the folder %s contains no .java files; specify the folder that"
+                                    .formatted(folder)
+                            + " contains the model's source");
+        }
+        return found;
+    }
+
+    /// The files of the variants of a Java file: `Paxos.forgets-vote.variant` beside `Paxos.java`;
+    /// those of a folder: any in it.
+    public static List<SourceFile> variants(Path model) {
+        return Files.isDirectory(model)
+                ? inside(model, SourceReader::isVariant).stream().map(SourceReader::read).toList()
+                : variantsBeside(model);
+    }
+
+    private static List<SourceFile> variantsBeside(Path javaFile) {
+        var stem = stem(javaFile) + ".";
+        return inside(javaFile.resolveSibling(""), SourceReader::isVariant).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(stem))
+                .map(SourceReader::read)
+                .toList();
+    }
+
+    static boolean isVariant(Path file) {
+        return isVariant(nameOf(file)) && !Files.isDirectory(file);
+    }
+
+    /// @param name of a file, without its folder
+    static boolean isVariant(String name) {
+        return isShown(name) && name.endsWith(".variant");
+    }
+
+    /// A Java file with classes in it, and not the declaration of a module or package.
+    public static boolean isSource(Path file) {
+        return isSource(nameOf(file)) && !Files.isDirectory(file);
+    }
+
+    /// @param name of a file, without its folder
+    static boolean isSource(String name) {
+        var small = name.toLowerCase(Locale.ROOT);
+        return isShown(name) && small.endsWith(".java") && !small.endsWith("-info.java");
+    }
+
+    /// Not one of the hidden files that editors and systems keep beside a text: `.#Lock.java` is a lock
+    /// of Emacs and often a link to nowhere, `._Lock.java` holds what macOS knows of the file.
+    private static boolean isShown(String name) {
+        return !name.startsWith(".");
+    }
+
+    private static String nameOf(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    /// The files in a folder that are wanted, sorted.
+    static List<Path> inside(Path folder, Predicate<Path> wanted) {
+        try (var files = Files.list(folder)) {
+            return files.filter(wanted).sorted().toList();
+        } catch (IOException e) {
+            throw unreadable(folder, e);
+        }
+    }
+
+    /// The files in a folder and below it that are wanted, sorted; hidden folders are left out.
+    public static List<Path> below(Path folder, Predicate<Path> wanted) {
+        var found = new ArrayList<Path>();
+        try {
+            Files.walkFileTree(folder, new Collector(folder, wanted, found));
+        } catch (IOException e) {
+            throw unreadable(folder, e);
+        }
+        return found.stream().sorted().toList();
+    }
+
+    private static LoadException unreadable(Path folder, IOException cause) {
+        return new LoadException(
+                "the folder cannot be read: %s (%s); check its permissions"
+                        .formatted(folder, cause.getMessage()),
+                cause);
+    }
+
+    private static final class Collector extends SimpleFileVisitor<Path> {
+
+        private final Path root;
+        private final Predicate<Path> wanted;
+        private final List<Path> found;
+
+        Collector(Path root, Predicate<Path> wanted, List<Path> found) {
+            this.root = root;
+            this.wanted = wanted;
+            this.found = found;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            var hidden = String.valueOf(folder.getFileName()).startsWith(".");
+            return hidden && !folder.equals(root)
+                    ? FileVisitResult.SKIP_SUBTREE
+                    : FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (wanted.test(file)) {
+                found.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+        }
+    }
+}

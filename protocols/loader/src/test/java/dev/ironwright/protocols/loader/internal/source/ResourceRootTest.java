@@ -1,0 +1,36 @@
+package dev.ironwright.protocols.loader.internal.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.protocols.Protocol;
+
+import org.junit.jupiter.api.Test;
+import org.pcollections.PCollection;
+
+import java.util.List;
+
+final class ResourceRootTest {
+
+    @Test
+    void aJarIsReadAgainAfterAThreadWasInterruptedThatReadsFromIt() {
+        var jar = ResourceRoot.of(ClassPath.placeOf(PCollection.class).orElseThrow());
+        assertTrue(jar.names("META-INF").contains("MANIFEST.MF"));
+        Thread.currentThread().interrupt();
+        var before = jar.read("META-INF", "MANIFEST.MF");
+        assertTrue(Thread.interrupted());
+        assertTrue(before.text().startsWith("Manifest-Version"));
+        assertEquals(before, jar.read("META-INF", "MANIFEST.MF"));
+    }
+
+    @Test
+    void aFolderThatIsNotThereHasNoFiles() {
+        assertEquals(
+                List.of(),
+                ResourceRoot.of(ClassPath.placeOf(PCollection.class).orElseThrow())
+                        .names("no/such"));
+        assertEquals(
+                List.of(),
+                ResourceRoot.of(ClassPath.placeOf(Protocol.class).orElseThrow()).names("no/such"));
+    }
+}

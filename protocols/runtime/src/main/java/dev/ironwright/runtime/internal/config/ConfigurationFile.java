@@ -1,0 +1,172 @@
+package dev.ironwright.runtime.internal.config;
+
+import static java.util.Comparator.comparingInt;
+
+import dev.ironwright.runtime.BadConfigurationException;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Parses a file of `key = value` lines and `#` comments. A byte order mark, carriage returns
+/// and surrounding whitespace are ignored.
+public final class ConfigurationFile {
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
+
+    private final Path file;
+    private final Map<String, Entry> entries;
+
+    private ConfigurationFile(Path file, Map<String, Entry> entries) {
+        this.file = file;
+        this.entries = entries;
+    }
+
+    /// A configuration value and its line number, starting at 1.
+    record Entry(String value, int line) {}
+
+    public static ConfigurationFile read(Path file) throws BadConfigurationException {
+        try {
+            return parse(file, Files.readString(file, StandardCharsets.UTF_8));
+        } catch (CharacterCodingException e) {
+            throw new BadConfigurationException(
+                    "the configuration is not valid UTF-8; convert the file " + file, e);
+        } catch (IOException e) {
+            throw new BadConfigurationException(
+                    "cannot read the configuration; check the path and permissions of " + file, e);
+        }
+    }
+
+    private static ConfigurationFile parse(Path file, String text)
+            throws BadConfigurationException {
+        var configuration = new ConfigurationFile(file, new LinkedHashMap<>());
+        var lines =
+                text.replaceFirst("^" + BYTE_ORDER_MARK, "").lines().map(String::strip).toList();
+        for (int at = 0; at < lines.size(); at++) {
+            var line = lines.get(at);
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                configuration.add(line, at + 1);
+            }
+        }
+        return configuration;
+    }
+
+    private void add(String line, int number) throws BadConfigurationException {
+        int equals = line.indexOf('=');
+        if (equals < 1) {
+            throw wrong(number, "expected KEY = VALUE, found: " + line);
+        }
+        var key = line.substring(0, equals).strip();
+        var value = line.substring(equals + 1).strip();
+        if (value.isEmpty()) {
+            throw wrong(number, "missing value; add one or remove the key " + key);
+        }
+        var before = entries.putIfAbsent(key, new Entry(value, number));
+        if (before != null) {
+            throw wrong(
+                    number,
+                    "%s is already set on line %d; remove one of the lines"
+                            .formatted(key, before.line));
+        }
+    }
+
+    Map<String, Entry> entries() {
+        return entries;
+    }
+
+    Optional<Entry> entry(String key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
+    /// Returns the path that a key names, relative to this file. The value may be quoted, start
+    /// with `~/`, or end with a comment. A path that exists under the literal value is still used.
+    Optional<Path> path(String key) throws BadConfigurationException {
+        var entry = entries.get(key);
+        if (entry == null) {
+            return Optional.empty();
+        }
+        var literal = existing(entry.value);
+        var text = interpret(entry.value);
+        if (literal.isPresent()) {
+            var other =
+                    existing(text).filter(path -> !text.isEmpty() && !path.equals(literal.get()));
+            if (other.isPresent()) {
+                throw wrong(
+                        entry.line,
+                        "%s is ambiguous: both %s and %s exist. Move the unused one away."
+                                .formatted(key, literal.get(), other.get()));
+            }
+            return literal;
+        }
+        if (text.isEmpty() || "\"'~".indexOf(text.charAt(0)) >= 0) {
+            throw wrong(
+                    entry.line,
+                    "invalid path: %s. Write PATH, \"PATH\" or ~/PATH.".formatted(entry.value));
+        }
+        return Optional.of(resolve(text));
+    }
+
+    private static String interpret(String value) {
+        var quoted = QUOTED.matcher(value);
+        var text = quoted.matches() ? quoted.group(2) : value.replaceFirst("(^|\\s+)#.*", "");
+        return text.matches("~([/\\\\].*)?")
+                ? System.getProperty("user.home") + text.substring(1)
+                : text;
+    }
+
+    private Optional<Path> existing(String path) {
+        try {
+            return Optional.of(resolve(path)).filter(Files::exists);
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Path resolve(String path) {
+        return file.toAbsolutePath().resolveSibling(path).normalize();
+    }
+
+    BadConfigurationException wrong(int line, String what) {
+        return new BadConfigurationException("%s:%d: %s".formatted(file, line, what));
+    }
+
+    BadConfigurationException wrong(String what) {
+        return new BadConfigurationException("%s: %s".formatted(file, what));
+    }
+
+    /// An error that names the known word that was probably meant.
+    BadConfigurationException unknown(
+            int line, String what, String word, Collection<String> known) {
+        var nearest = known.stream().min(comparingInt(other -> distance(word, other)));
+        var hint = nearest.map(", did you mean %s?"::formatted).orElse("");
+        return wrong(line, "unknown %s %s%s".formatted(what, word, hint));
+    }
+
+    /// Returns the Levenshtein distance.
+    private static int distance(String one, String other) {
+        var row = new int[other.length() + 1];
+        for (int j = 0; j < row.length; j++) {
+            row[j] = j;
+        }
+        for (int i = 1; i <= one.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j < row.length; j++) {
+                int changed = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+            }
+        }
+        return row[other.length()];
+    }
+}

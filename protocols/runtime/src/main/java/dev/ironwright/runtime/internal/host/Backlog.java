@@ -1,0 +1,74 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.internal.io.Outbox;
+
+/// Bounds the messages queued for one peer.
+///
+/// After an overflow only the oldest messages and the newest one are kept, until the oldest are
+/// acknowledged. The peer thus always makes progress, and sees few messages after the gap. Each of
+/// those may make it request a repair, such as a whole snapshot.
+public final class Backlog {
+
+    private static final long NONE = Long.MAX_VALUE;
+
+    private final DurableHost host;
+    private final Peer peer;
+    private final long capacity;
+
+    /// Messages below this number may have been transmitted, and must keep their numbers.
+    private long unsent;
+
+    /// After an overflow, the number under which each new message replaces the previous one.
+    private long overflow = NONE;
+
+    Backlog(DurableHost host, Peer peer, long capacity) {
+        this.host = host;
+        this.peer = peer;
+        this.capacity = capacity;
+        unsent = peer.outbox.end();
+    }
+
+    /// Starts over after the messages were renumbered for a replacement of the peer.
+    void reset() {
+        unsent = peer.outbox.end();
+        overflow = NONE;
+    }
+
+    /// A large message needs time to arrive, even if another one follows it.
+    private long limit() {
+        return Math.max(capacity, 2 * peer.outbox.largest());
+    }
+
+    public boolean exceeds(int timesTheLimit) {
+        return peer.outbox.bytesBehindFirst() / timesTheLimit > limit();
+    }
+
+    /// Returns the number after the last message that may be transmitted now.
+    long end() {
+        return Math.min(overflow, peer.outbox.end());
+    }
+
+    void transmitted(long end) {
+        unsent = Math.max(unsent, end);
+    }
+
+    /// Drops the messages that do not fit, and returns their count.
+    public long trim() {
+        var outbox = peer.outbox;
+        if (outbox.first() >= overflow) {
+            overflow = NONE;
+        }
+        if (overflow == NONE && exceeds(1)) {
+            overflow = outbox.end();
+            for (long bytes = outbox.bytesBehindFirst(); bytes > limit() && overflow > unsent; ) {
+                overflow--;
+                bytes -= Outbox.cost(outbox.get(overflow));
+            }
+        }
+        long dropped = Math.max(0, outbox.end() - 1 - overflow);
+        if (dropped > 0) {
+            host.supersede(peer, overflow);
+        }
+        return dropped;
+    }
+}

@@ -1,0 +1,217 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.HostStoppedException;
+import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.internal.status.ServerLog;
+
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Verifies on each new connection that two servers are compatible and that neither has lost
+/// data.
+///
+/// A server whose data directory was wiped or rolled back could contradict its earlier
+/// messages. Its peers reject it, and it stops when it learns of the loss. A wiped directory is
+/// recognized by its new incarnation, a random ID.
+public final class Handshake {
+
+    /// The retransmission interval of an unanswered hello, in milliseconds.
+    private static final long RETRY_MILLIS = 1000;
+
+    private final DurableHost host;
+    private final Peer peer;
+    private final long incarnation;
+    private final LoopOptions options;
+
+    /// This side's random connection ID, or 0 before the first connection.
+    private int connection;
+
+    /// The peer's connection ID, or 0 if unknown.
+    private int peerConnection;
+
+    private long claimed;
+    private boolean heard;
+    private boolean refused;
+    private long helloAt = Long.MAX_VALUE;
+
+    /// The peer's known progress when this connection opened.
+    private long acknowledgedThen;
+
+    private long receivedThen;
+
+    public Handshake(DurableHost host, Peer peer, long incarnation, LoopOptions options) {
+        this.host = host;
+        this.peer = peer;
+        this.incarnation = incarnation;
+        this.options = options;
+    }
+
+    /// Restarts the handshake for a new connection.
+    void begin() {
+        connection = ThreadLocalRandom.current().nextInt() | 1;
+        peerConnection = 0;
+        heard = false;
+        refused = false;
+        helloAt = host.time;
+        acknowledgedThen = peer.acknowledged;
+        receivedThen = peer.received;
+    }
+
+    boolean isComplete() {
+        return heard;
+    }
+
+    /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
+    /// because the peer may have acted on an old one.
+    boolean isCurrent(int echo) {
+        if (echo != connection && connection != 0) {
+            helloAt = host.time;
+        }
+        return heard && echo == connection;
+    }
+
+    /// Returns the peer's connection ID, which every frame to it must echo.
+    int peerConnection() {
+        return peerConnection;
+    }
+
+    boolean isHelloDue() {
+        return helloAt <= host.time;
+    }
+
+    Hello nextHello() {
+        helloAt = heard ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
+        boolean replaced = claimed != peer.incarnation && options.admitted().contains(claimed);
+        return new Hello(
+                connection,
+                peerConnection,
+                heard,
+                incarnation,
+                replaced ? 0 : peer.incarnation,
+                replaced ? 0 : peer.outbox.end() - 1,
+                replaced ? 0 : peer.received,
+                replaced ? 0 : peer.acknowledged,
+                PeerProfile.of(host, incarnation));
+    }
+
+    /// Processes a hello and returns true if it completes the handshake.
+    ///
+    /// @throws HostStoppedException if it shows that this server has lost data
+    boolean receive(Hello hello) {
+        if (connection == 0) {
+            return false;
+        }
+        claimed = hello.incarnation();
+        if (hello.connection() != peerConnection) {
+            peerConnection = hello.connection();
+            heard = false;
+        }
+        if (hello.echo() != connection) {
+            helloAt = host.time;
+            return false;
+        }
+        boolean completes = !heard;
+        if (completes) {
+            if (!isCompatible(hello)) {
+                return false;
+            }
+            checkOwnDataLoss(hello);
+            if (!isAccepted(hello)) {
+                return false;
+            }
+            heard = true;
+            learnMembers(hello.profile());
+            ServerLog.info(options.reports(), "connected to " + peer.name);
+        }
+        helloAt = hello.heard() ? Long.MAX_VALUE : host.time;
+        return completes;
+    }
+
+    /// A foreign server's claims about this one do not count, unless a majority is foreign.
+    private boolean isCompatible(Hello hello) {
+        var profile = PeerProfile.of(host, incarnation);
+        peer.foreign =
+                profile.isForeign(hello.profile())
+                        && !options.admitted().contains(hello.incarnation());
+        if (2 * host.peers().stream().filter(each -> each.foreign).count() > host.peers().size()) {
+            throw new HostStoppedException(
+                    "this server's data directory belongs to another cluster than the majority's."
+                            + " Start it with its own directory, or replace the member.");
+        }
+        var problem =
+                peer.foreign
+                        ? Optional.of("its data directory belongs to another cluster.")
+                        : profile.mismatch(hello.profile());
+        problem.ifPresent(why -> reject("%s is rejected: %s".formatted(peer.name, why)));
+        return problem.isEmpty();
+    }
+
+    /// Lets this server recognize a lost disk even of a member that it has never met.
+    private void learnMembers(PeerProfile profile) {
+        for (var member : host.peers()) {
+            long known =
+                    member.index < profile.members().size()
+                            ? profile.members().get(member.index)
+                            : 0;
+            if (member != host.self() && member.incarnation == 0 && known != 0) {
+                host.learnIncarnation(member, known);
+            }
+        }
+    }
+
+    private void checkOwnDataLoss(Hello hello) {
+        if (hello.met() != 0 && hello.met() != incarnation) {
+            throw new HostStoppedException(
+                    ("this server has lost data: %s expects its data directory to have ID %016x,"
+                         + " not %016x. Start it with its previous data directory, or rebuild that"
+                         + " with the replace command.")
+                            .formatted(peer.name, hello.met(), incarnation));
+        }
+        boolean known = hello.incarnation() == peer.incarnation;
+        if (known
+                && (hello.received() >= peer.outbox.end()
+                        || hello.acknowledged() > peer.received)) {
+            throw new HostStoppedException(
+                    ("this server has lost data: its data directory is older than its"
+                                    + " last exchange with %s. Start it with the newest copy of the"
+                                    + " directory.")
+                            .formatted(peer.name));
+        }
+    }
+
+    private boolean isAccepted(Hello hello) {
+        if (peer.incarnation == 0) {
+            host.learnIncarnation(peer, hello.incarnation());
+            return true;
+        }
+        if (hello.incarnation() != peer.incarnation) {
+            if (options.admitted().contains(hello.incarnation())) {
+                host.admit(peer, hello.incarnation());
+                return true;
+            }
+            return rejectForDataLoss(
+                    ("its data directory has ID %016x instead of %016x. Start it with its previous"
+                                    + " data directory, or rebuild that with the replace command.")
+                            .formatted(hello.incarnation(), peer.incarnation));
+        }
+        if (hello.received() < acknowledgedThen || hello.sent() < receivedThen) {
+            return rejectForDataLoss(
+                    "its data directory is an old copy. Start it with the newest one.");
+        }
+        return true;
+    }
+
+    private boolean rejectForDataLoss(String why) {
+        reject("%s has lost data and is rejected: %s".formatted(peer.name, why));
+        return false;
+    }
+
+    /// Reports a rejection once per connection.
+    private void reject(String report) {
+        if (!refused) {
+            refused = true;
+            helloAt = host.time;
+            options.reports().accept(report);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.Transport;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Holds outgoing frames until the journal records that they depend on are durable.
+public final class HeldFrames {
+
+    private final List<Host.Sent> frames = new ArrayList<>();
+
+    public void add(HostName to, byte[] frame) {
+        frames.add(new Host.Sent(to, frame));
+    }
+
+    /// Drops the frames built for a server's previous connection.
+    public void drop(HostName to) {
+        frames.removeIf(frame -> frame.to().equals(to));
+    }
+
+    public void release(Transport transport) {
+        for (var frame : frames) {
+            transport.send(frame.to(), frame.message());
+        }
+        if (!frames.isEmpty()) {
+            transport.flush();
+        }
+        frames.clear();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.ironwright.runtime.internal.host;
+
+import java.io.IOException;
+
+/// The record types of a server's journal. A record is a one-byte code followed by its
+/// arguments.
+///
+/// Numbers are varints. A server is encoded as its index plus 1, and a client as 0, role and
+/// index. Only events that changed the [DurableHost] are recorded, so replay is independent of
+/// scheduling. An incompatible change requires a new `HostSetup#FORMAT`.
+enum JournalRecordType {
+    /// Milliseconds: the host's clock advanced.
+    TIME(1),
+    /// Source, message: an action consumed a packet.
+    TAKEN(2),
+    /// Source, message: no action accepted a packet, so it was deferred.
+    KEPT(3),
+    /// Server: its next message was malformed.
+    PASSED_OVER(4),
+    /// An action consumed the next self-addressed message.
+    OWN_TAKEN(5),
+    /// The next self-addressed message was deferred.
+    OWN_KEPT(6),
+    /// Index: an action consumed this deferred packet.
+    RETRIED(7),
+    /// Index: this deferred packet was dropped.
+    FORGOTTEN(8),
+    /// Count: rounds of the actions that need no packet.
+    ACTED(9),
+    /// Server, 8 bytes: its incarnation became known.
+    MET(10),
+    /// Server, 8 bytes: a new incarnation replaced it, and sequence numbers restart.
+    ADMITTED(11),
+    /// Server, number: it has persisted all messages up to this number.
+    ACKNOWLEDGED(12),
+    /// Server, number: queued messages to it below this number were dropped.
+    LOST(13),
+    /// Server, number: its next message has this number, because it dropped earlier ones.
+    SKIPPED_TO(14),
+    /// Count: the total of messages sent to servers, which replay must reproduce.
+    SENT(15),
+    /// Server, number: the newest message to it replaces all from this number on.
+    SUPERSEDED(16),
+    /// 4 bytes: the digest of the messages sent during this frame.
+    OUTPUT_DIGEST(30),
+    /// 4 bytes: the digest of the host's state.
+    STATE_DIGEST(31);
+
+    private static final JournalRecordType[] ALL = values();
+
+    final int code;
+
+    JournalRecordType(int code) {
+        this.code = code;
+    }
+
+    static JournalRecordType of(int code) throws IOException {
+        for (var change : ALL) {
+            if (change.code == code) {
+                return change;
+            }
+        }
+        throw new IOException("the journal contains the unknown record type " + code);
+    }
+}

@@ -1,0 +1,241 @@
+package dev.ironwright.runtime.internal.net;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// A Netty event loop and its connections, used by both `TcpTransport` and `Client`.
+public final class Endpoint implements AutoCloseable {
+
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int DATAGRAM_BUFFER = 1 << 22;
+    private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(1 << 18, 1 << 20);
+
+    private final EventLoopGroup group;
+    private final EventLoop loop;
+    private final boolean ownsThread;
+    private final Optional<Tls> tls;
+    private final List<Channel> listeners = new ArrayList<>();
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable EventLoopGroup io;
+    private final Map<CloseReason, Long> closings = new EnumMap<>(CloseReason.class);
+
+    /// Creates the handler for a new channel.
+    public interface Opening extends Function<Channel, ChannelHandler> {}
+
+    public Endpoint(String threadName, Optional<Tls> tls) {
+        this.tls = tls;
+        group = newThread(threadName);
+        loop = group.next();
+        ownsThread = true;
+        tick();
+    }
+
+    /// Shares the thread of another, and ends with it.
+    private Endpoint(Endpoint other) {
+        tls = other.tls;
+        group = other.group;
+        loop = other.loop;
+        ownsThread = false;
+        tick();
+    }
+
+    private static EventLoopGroup newThread(String name) {
+        var factory = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), factory);
+    }
+
+    /// Moves a connection's socket operations to a second thread, which starts on first use.
+    public void offload(Connection connection) {
+        if (io == null) {
+            var started = newThread("client-io");
+            loop.terminationFuture()
+                    .addListener(_ -> {
+                        var _ = shutDown(started);
+                    });
+            io = started;
+        }
+        OffloadedSocket.move(connection, io.next());
+    }
+
+    private static Future<?> shutDown(EventLoopGroup threads) {
+        return threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    public Endpoint beside() {
+        return new Endpoint(this);
+    }
+
+    /// A fixed delay lets pending input be read between ticks, even after a long pause.
+    private void tick() {
+        var _ =
+                loop.scheduleWithFixedDelay(
+                        () -> Set.copyOf(connections).forEach(Connection::tick),
+                        Connection.TICK_MILLIS,
+                        Connection.TICK_MILLIS,
+                        TimeUnit.MILLISECONDS);
+    }
+
+    public EventLoop loop() {
+        return loop;
+    }
+
+    /// Accepts connections from now on.
+    ///
+    /// @return where it listens, with the port that the system chose when the address has none
+    /// @throws IOException when the address cannot be used
+    public InetSocketAddress listen(InetSocketAddress address, Opening opening) throws IOException {
+        var bound =
+                new ServerBootstrap()
+                        .group(group)
+                        .channel(
+                                Epoll.isAvailable()
+                                        ? EpollServerSocketChannel.class
+                                        : NioServerSocketChannel.class)
+                        .option(ChannelOption.SO_REUSEADDR, true)
+                        .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
+                        .childHandler(handler(opening, Tls::accept))
+                        .bind(address);
+        listeners.add(bound.channel());
+        return (InetSocketAddress) bound(address, "listen", bound).localAddress();
+    }
+
+    /// Receives datagrams from now on.
+    ///
+    /// @throws IOException when the address cannot be used
+    Channel receive(InetSocketAddress address, ChannelHandler handler) throws IOException {
+        var bound =
+                new Bootstrap()
+                        .group(group)
+                        .channel(
+                                Epoll.isAvailable()
+                                        ? EpollDatagramChannel.class
+                                        : NioDatagramChannel.class)
+                        .option(ChannelOption.SO_RCVBUF, DATAGRAM_BUFFER)
+                        .handler(handler)
+                        .bind(address);
+        return bound(address, "receive datagrams", bound);
+    }
+
+    private static Channel bound(InetSocketAddress address, String what, ChannelFuture bound)
+            throws IOException {
+        if (!bound.awaitUninterruptibly().isSuccess()) {
+            throw new IOException(
+                    "cannot %s on %s:%d: %s"
+                            .formatted(
+                                    what,
+                                    address.getHostString(),
+                                    address.getPort(),
+                                    reason(bound.cause())),
+                    bound.cause());
+        }
+        return bound.channel();
+    }
+
+    /// What the system said, without the name and number that epoll puts before it.
+    static String reason(Throwable failure) {
+        return String.valueOf(failure.getMessage())
+                .replaceFirst("^.* failed with error\\(-?\\d+\\): ", "");
+    }
+
+    /// Begins a connection.
+    ChannelFuture dial(InetSocketAddress address, Opening opening) {
+        return new Bootstrap()
+                .group(group)
+                .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
+                .handler(handler(opening, Tls::dial))
+                .connect(address);
+    }
+
+    private interface Securing {
+        SslHandler secure(Tls tls, Channel channel);
+    }
+
+    private ChannelHandler handler(Opening opening, Securing securing) {
+        return new ChannelInitializer<SocketChannel>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                tls.ifPresent(with -> channel.pipeline().addLast(securing.secure(with, channel)));
+                var handler = opening.apply(channel);
+                channel.pipeline().addLast(handler);
+                if (handler instanceof Connection connection) {
+                    connections.add(connection);
+                    channel.closeFuture().addListener(_ -> connections.remove(connection));
+                }
+            }
+        };
+    }
+
+    /// Remembers why a connection ended, or was not made.
+    public void count(CloseReason closing) {
+        closings.merge(closing, 1L, Long::sum);
+    }
+
+    /// How many connections ended, by reason.
+    public Map<String, Long> closings() {
+        var byKey = new LinkedHashMap<String, Long>();
+        closings.forEach((closing, count) -> byKey.put(closing.key(), count));
+        return byKey;
+    }
+
+    public int connections() {
+        return connections.size();
+    }
+
+    /// Closes all connections and ends the thread, when it is its own.
+    @Override
+    public void close() {
+        if (ownsThread) {
+            // Netty logs a stack trace for a connection that is accepted during the shutdown.
+            for (var listener : listeners) {
+                if (listener.isOpen()) {
+                    var _ = listener.close().awaitUninterruptibly();
+                }
+            }
+            if (io != null) {
+                var _ = shutDown(io).awaitUninterruptibly();
+            }
+            var _ = shutDown(group).awaitUninterruptibly();
+        }
+    }
+}

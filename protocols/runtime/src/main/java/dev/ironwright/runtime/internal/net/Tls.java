@@ -1,0 +1,147 @@
+package dev.ironwright.runtime.internal.net;
+
+import dev.ironwright.runtime.ClusterConfiguration;
+import dev.ironwright.runtime.ClusterConfiguration.Certificates;
+import dev.ironwright.runtime.HostName;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/// Configures mutual TLS 1.3. Any certificate from a trusted CA may connect. A server's
+/// certificate must also have its name, such as `replica0`, as the common name or a DNS name.
+public final class Tls {
+
+    private static final String VERSION = "TLSv1.3";
+
+    /// The number that X.509 gives DNS names among the alternative names.
+    private static final int DNS_NAME = 2;
+
+    private final SslContext accepting;
+    private final SslContext dialing;
+
+    private Tls(SslContext accepting, SslContext dialing) {
+        this.accepting = accepting;
+        this.dialing = dialing;
+    }
+
+    /// What a configuration says, if it wants TLS.
+    ///
+    /// @throws IOException saying which file is no use
+    public static Optional<Tls> of(ClusterConfiguration configuration) throws IOException {
+        return configuration.tls().isPresent()
+                ? Optional.of(of(configuration.tls().get()))
+                : Optional.empty();
+    }
+
+    private static Tls of(Certificates files) throws IOException {
+        var certificate = readable(files.certificate(), "tls.certificate");
+        var key = readable(files.key(), "tls.key");
+        var authorities = readable(files.authorities(), "tls.authorities");
+        try {
+            var accepting =
+                    SslContextBuilder.forServer(certificate, key)
+                            .clientAuth(ClientAuth.REQUIRE)
+                            .trustManager(authorities)
+                            .sslProvider(SslProvider.JDK)
+                            .protocols(VERSION)
+                            .build();
+            var dialing =
+                    SslContextBuilder.forClient()
+                            .keyManager(certificate, key)
+                            .trustManager(authorities)
+                            .sslProvider(SslProvider.JDK)
+                            .protocols(VERSION)
+                            .endpointIdentificationAlgorithm(null)
+                            .build();
+            return new Tls(accepting, dialing);
+        } catch (SSLException | IllegalArgumentException e) {
+            throw new IOException(
+                    "cannot load the TLS certificate %s, key %s and authorities %s: %s"
+                            .formatted(certificate, key, authorities, e.getMessage()),
+                    e);
+        }
+    }
+
+    private static File readable(Path file, String setting) throws IOException {
+        if (!Files.isReadable(file)) {
+            throw new IOException(
+                    "cannot read the %s file %s; check the path and its permissions"
+                            .formatted(setting, file));
+        }
+        return file.toFile();
+    }
+
+    SslHandler accept(Channel channel) {
+        return accepting.newHandler(channel.alloc());
+    }
+
+    SslHandler dial(Channel channel) {
+        return dialing.newHandler(channel.alloc());
+    }
+
+    /// Verifies that the certificate of the other side, if there is TLS, names this host.
+    public static void checkName(Channel channel, HostName host) throws RefusedException {
+        var handler = channel.pipeline().get(SslHandler.class);
+        if (handler == null) {
+            return;
+        }
+        try {
+            var certificates = handler.engine().getSession().getPeerCertificates();
+            var names = names((X509Certificate) certificates[0]);
+            if (!names.contains(host.toString())) {
+                throw new RefusedException(
+                        CloseReason.WRONG_NAME,
+                        ("the certificate of %s was issued for %s; use one with the"
+                                        + " server's name")
+                                .formatted(host, names));
+            }
+        } catch (SSLPeerUnverifiedException e) {
+            throw new RefusedException(
+                    CloseReason.CERTIFICATE, "the peer presented no TLS certificate", e);
+        }
+    }
+
+    private static List<String> names(X509Certificate certificate) throws RefusedException {
+        try {
+            var names = new ArrayList<String>();
+            for (var part :
+                    new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
+                if (part.getType().equalsIgnoreCase("CN")) {
+                    names.add(part.getValue().toString());
+                }
+            }
+            Collection<List<?>> others = certificate.getSubjectAlternativeNames();
+            if (others != null) {
+                others.stream()
+                        .filter(other -> other.getFirst().equals(DNS_NAME))
+                        .forEach(other -> names.add(other.get(1).toString()));
+            }
+            return names;
+        } catch (InvalidNameException | CertificateParsingException e) {
+            throw new RefusedException(
+                    CloseReason.CERTIFICATE,
+                    "cannot parse the names in the peer's TLS certificate",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.ironwright.runtime.internal.redis;
+
+import dev.ironwright.runtime.Client;
+import dev.ironwright.runtime.ClusterConfiguration;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.KeyValueClient;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// Accepts Redis connections and forwards their commands through one [Client] of the cluster.
+///
+/// Everything runs on that client's thread, so the host's thread sees a single connection.
+public final class RedisListener implements AutoCloseable {
+
+    private static final int SESSIONS = 256;
+    private static final int MAX_CONNECTIONS = 10_000;
+
+    /// Generous, because many clients send a whole pipeline before they read any reply.
+    private static final WriteBufferWaterMark UNREAD = new WriteBufferWaterMark(1 << 25, 1 << 26);
+
+    private final Client client;
+    private final Set<RedisConnection> connections = new HashSet<>();
+
+    private RedisListener(Client client) {
+        this.client = client;
+    }
+
+    /// Listens on the server's own address, with the cluster's TLS settings.
+    public static RedisListener open(
+            HostCode code, HostName self, ClusterConfiguration configuration) throws IOException {
+        var address =
+                new InetSocketAddress(
+                        configuration.address(self).getAddress(), configuration.redisPort(self));
+        var listener = new RedisListener(Client.connect(code, configuration, SESSIONS));
+        var endpoint = listener.client.endpoint();
+        try {
+            endpoint.listen(address, listener::accept);
+        } catch (IOException e) {
+            listener.close();
+            throw new IOException(e.getMessage() + "; choose another port for redis", e);
+        }
+        var _ = endpoint.loop().scheduleWithFixedDelay(listener::tick, 1, 1, TimeUnit.SECONDS);
+        return listener;
+    }
+
+    private ChannelHandler accept(Channel channel) {
+        channel.config()
+                .setWriteBufferWaterMark(UNREAD)
+                .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+        var connection = new RedisConnection(channel, new KeyValueClient(client));
+        connections.add(connection);
+        channel.closeFuture().addListener(_ -> connections.remove(connection));
+        if (connections.size() > MAX_CONNECTIONS) {
+            var _ = channel.close();
+        }
+        return connection;
+    }
+
+    private void tick() {
+        List.copyOf(connections).forEach(RedisConnection::tick);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.ironwright.runtime.internal.redis;
+
+import io.netty.buffer.ByteBuf;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayOutputStream;
+import java.net.ProtocolException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/// Parses Redis commands incrementally: arrays of bulk strings, and inline commands.
+///
+/// Memory is allocated for bytes that have arrived, never for a declared length.
+final class RedisParser {
+
+    private static final int MAX_LINE = 1 << 16;
+    private static final int MAX_ARGUMENTS = 1 << 16;
+    private static final int MAX_COMMAND = 1 << 24;
+
+    private List<byte[]> arguments = List.of();
+    private int missing;
+    private int bytes;
+
+    /// Returns the next command, which is empty for a blank line, or null if it is incomplete.
+    @Nullable List<byte[]> next(ByteBuf in) throws ProtocolException {
+        if (missing == 0) {
+            int end = lineEnd(in);
+            if (end < 0) {
+                return null;
+            }
+            if (in.getByte(in.readerIndex()) != '*') {
+                return inline(in.readSlice(end + 1 - in.readerIndex()));
+            }
+            long count = length(in, end);
+            if (count > MAX_ARGUMENTS) {
+                throw new ProtocolException("more than 65536 arguments; split the command");
+            }
+            in.readerIndex(end + 1);
+            missing = (int) count;
+            arguments = new ArrayList<>(3);
+            bytes = 0;
+        }
+        for (; missing > 0; missing--) {
+            if (!readArgument(in)) {
+                return null;
+            }
+        }
+        var command = arguments;
+        arguments = List.of();
+        return command;
+    }
+
+    private boolean readArgument(ByteBuf in) throws ProtocolException {
+        int end = lineEnd(in);
+        if (end < 0) {
+            return false;
+        }
+        if (in.getByte(in.readerIndex()) != '$') {
+            throw new ProtocolException("expected '$'");
+        }
+        long length = length(in, end);
+        if (length > MAX_COMMAND - bytes) {
+            throw new ProtocolException("the command exceeds 16 MiB; send a smaller value");
+        }
+        if (in.writerIndex() - (end + 1) < length + 2) {
+            return false;
+        }
+        var argument = new byte[(int) length];
+        in.readerIndex(end + 1).readBytes(argument);
+        if (in.readByte() != '\r' || in.readByte() != '\n') {
+            throw new ProtocolException("expected CRLF after a bulk string");
+        }
+        arguments.add(argument);
+        bytes += argument.length;
+        return true;
+    }
+
+    private static int lineEnd(ByteBuf in) throws ProtocolException {
+        int length = in.bytesBefore(Math.min(in.readableBytes(), MAX_LINE), (byte) '\n');
+        if (length < 0 && in.readableBytes() >= MAX_LINE) {
+            throw new ProtocolException("the line exceeds 64 KiB; use bulk strings");
+        }
+        return length < 0 ? -1 : in.readerIndex() + length;
+    }
+
+    private static long length(ByteBuf in, int end) throws ProtocolException {
+        int first = in.readerIndex() + 1;
+        boolean valid = first < end - 1 && in.getByte(end - 1) == '\r';
+        long length = 0;
+        for (int at = first; valid && at < end - 1; at++) {
+            int digit = in.getByte(at) - '0';
+            valid = digit >= 0 && digit <= 9;
+            length = Math.min(10 * length + digit, Integer.MAX_VALUE);
+        }
+        if (!valid) {
+            throw new ProtocolException("invalid length");
+        }
+        return length;
+    }
+
+    /// Splits a line that ends with its line feed.
+    private static List<byte[]> inline(ByteBuf line) throws ProtocolException {
+        var words = new ArrayList<byte[]>();
+        while (line.isReadable()) {
+            byte next = line.readByte();
+            if (!isSpace(next)) {
+                var word = new ByteArrayOutputStream();
+                for (; !isSpace(next); next = line.readByte()) {
+                    if (next == '"' || next == '\'') {
+                        readQuoted(line, next, word);
+                    } else {
+                        word.write(next);
+                    }
+                }
+                words.add(word.toByteArray());
+            }
+        }
+        return words;
+    }
+
+    private static void readQuoted(ByteBuf line, byte quote, ByteArrayOutputStream word)
+            throws ProtocolException {
+        while (line.readableBytes() > 1) {
+            byte next = line.readByte();
+            byte following = line.getByte(line.readerIndex());
+            if (next == quote) {
+                if (isSpace(following)) {
+                    return;
+                }
+                break;
+            }
+            word.write(next == '\\' && (quote == '"' || following == quote) ? escape(line) : next);
+        }
+        throw new ProtocolException("unbalanced quotes in request");
+    }
+
+    private static int escape(ByteBuf line) {
+        byte next = line.readByte();
+        int at = line.readerIndex();
+        if (next == 'x'
+                && HexFormat.isHexDigit(line.getByte(at))
+                && HexFormat.isHexDigit(line.getByte(at + 1))) {
+            return 16 * HexFormat.fromHexDigit(line.readByte())
+                    + HexFormat.fromHexDigit(line.readByte());
+        }
+        int known = "nrtba".indexOf(next);
+        return known < 0 ? next : "\n\r\t\b\007".charAt(known);
+    }
+
+    private static boolean isSpace(byte next) {
+        return next == ' ' || next == '\t' || next == '\r' || next == '\n';
+    }
+}

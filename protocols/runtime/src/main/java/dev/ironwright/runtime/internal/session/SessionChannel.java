@@ -1,0 +1,100 @@
+package dev.ironwright.runtime.internal.session;
+
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.io.Outbox;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// One end of the numbered message streams between a client session and a server.
+final class SessionChannel {
+
+    /// The number of messages after which an acknowledgement stops waiting for a frame to join.
+    private static final int ACKNOWLEDGE_AFTER = 8;
+
+    private final Outbox outbox = new Outbox();
+
+    /// All messages up to this number were delivered, or withdrawn by their sender.
+    private long received;
+
+    /// Later messages that were delivered out of order.
+    private final TreeSet<Long> ahead = new TreeSet<>();
+
+    /// @param after at least the highest number that an earlier channel of this name has sent
+    SessionChannel(long after) {
+        outbox.restore(after + 1, List.of());
+    }
+
+    /// Retains a message until it is acknowledged, and returns its frame.
+    byte[] send(byte[] message) {
+        outbox.add(message);
+        return data(outbox.end() - 1);
+    }
+
+    void retransmit(Consumer<byte[]> to) {
+        for (long number = outbox.first(); number < outbox.end(); number++) {
+            to.accept(data(number));
+        }
+    }
+
+    private byte[] data(long number) {
+        return new SessionFrame(
+                        SessionFrame.DATA, received, outbox.first(), number, outbox.get(number))
+                .bytes();
+    }
+
+    byte[] control(int kind) {
+        return new SessionFrame(kind, received, outbox.first(), 0, new byte[0]).bytes();
+    }
+
+    /// Stops retransmitting the messages sent so far.
+    void withdraw() {
+        outbox.removeBefore(outbox.end());
+    }
+
+    boolean isNew(SessionFrame frame) {
+        return frame.kind() == SessionFrame.DATA
+                && frame.number() > received
+                && !ahead.contains(frame.number());
+    }
+
+    boolean followsGap(SessionFrame frame) {
+        return frame.number() > Math.max(received + 1, frame.first());
+    }
+
+    /// Records a frame, and its message as delivered.
+    ///
+    /// @return whether a separate acknowledgement is due
+    boolean accept(SessionFrame frame) {
+        outbox.removeBefore(frame.acknowledged() + 1);
+        received = Math.max(received, frame.first() - 1);
+        ahead.add(frame.number());
+        while (!ahead.isEmpty() && ahead.first() <= received + 1) {
+            received = Math.max(received, ahead.removeFirst());
+        }
+        return frame.kind() == SessionFrame.POLL
+                || frame.number() - frame.first() >= ACKNOWLEDGE_AFTER;
+    }
+
+    void write(ByteWriter out) {
+        out.putNumber(outbox.first() - 1).putNumber(outbox.end() - outbox.first());
+        outbox.messages().forEach(out::putBytes);
+        out.putNumber(received).putNumber(ahead.size());
+        ahead.forEach(out::putNumber);
+    }
+
+    static SessionChannel read(ByteReader in) throws IOException {
+        var channel = new SessionChannel(in.readNumber());
+        for (int left = in.readInt(); left > 0; left--) {
+            channel.outbox.add(in.readBytes());
+        }
+        channel.received = in.readNumber();
+        for (int left = in.readInt(); left > 0; left--) {
+            channel.ahead.add(in.readNumber());
+        }
+        return channel;
+    }
+}

@@ -1,0 +1,262 @@
+package dev.ironwright.runtime.internal.session;
+
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.ReplicaView;
+import dev.ironwright.runtime.StepListener;
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/// Adds client sessions to a host: exactly-once delivery where needed, and the end of a session.
+///
+/// It is deterministic like any host, so the journal makes its sessions durable.
+public final class SessionHost implements Host {
+
+    /// Distinguishes its snapshots from those written before sessions existed.
+    private static final long MAGIC = 0x4957_5345_5353_0001L;
+
+    private static final int REGISTERED = 1;
+    private static final int LEGACY = 2;
+
+    private final HostSetup setup;
+    private final Host host;
+    private final Map<HostName, SessionChannel> sessions = new TreeMap<>();
+
+    /// The clients whose registration is current.
+    private final Set<HostName> registered = new TreeSet<>();
+
+    /// Clients of earlier releases, which neither register nor number their packets.
+    private final Set<HostName> legacy = new TreeSet<>();
+
+    private @Nullable StepListener listener;
+    private List<Sent> outgoing = new ArrayList<>();
+
+    /// The number of messages ever sent to clients. New channels count on from it.
+    private long replies;
+
+    public SessionHost(HostSetup setup, Host host) {
+        this.setup = setup;
+        this.host = host;
+        collect();
+    }
+
+    public static SessionHost restore(HostSetup setup, byte[] state) throws IOException {
+        var in = new ByteReader(ByteBuffer.wrap(state));
+        boolean hasSessions = state.length > Long.BYTES && in.readLong() == MAGIC;
+        var inner = hasSessions ? in.readBytes() : state;
+        var restored =
+                new SessionHost(
+                        setup,
+                        setup.code()
+                                .restoreSnapshot(
+                                        setup.self(), setup.hosts(), setup.parameters(), inner));
+        if (hasSessions) {
+            var table = new ByteReader(ByteBuffer.wrap(in.readBytes()));
+            restored.replies = table.readNumber();
+            while (table.hasMore()) {
+                var client = table.readName();
+                int kind = table.read();
+                if (kind != 0) {
+                    (kind == REGISTERED ? restored.registered : restored.legacy).add(client);
+                }
+                restored.sessions.put(client, SessionChannel.read(table));
+            }
+        }
+        return restored;
+    }
+
+    private int kind(HostName client) {
+        if (registered.contains(client)) {
+            return REGISTERED;
+        }
+        return legacy.contains(client) ? LEGACY : 0;
+    }
+
+    public Host inner() {
+        return host;
+    }
+
+    public Set<HostName> clients() {
+        return sessions.keySet();
+    }
+
+    @Override
+    public Reception receive(HostName source, byte[] message, long now) {
+        if (setup.hosts().contains(source)) {
+            return deliver(source, message, now);
+        }
+        return switch (SessionEnvelope.of(message)) {
+            case null -> receiveLegacy(source, message, now);
+            case OPEN -> open(source);
+            case MESSAGE -> receiveMessage(source, SessionEnvelope.content(message), now);
+            case END -> end(source, now);
+            case OPENED, EXPIRED -> Reception.MALFORMED;
+        };
+    }
+
+    private Reception receiveLegacy(HostName client, byte[] message, long now) {
+        var reception = host.receive(client, message, now);
+        if (reception == Reception.TAKEN
+                && !setup.code().toleratesDuplicates()
+                && !registered.contains(client)) {
+            legacy.add(client);
+            var _ = channel(client);
+        }
+        collect();
+        return reception;
+    }
+
+    private Reception open(HostName client) {
+        legacy.remove(client);
+        registered.add(client);
+        var _ = channel(client);
+        outgoing.add(new Sent(client, SessionEnvelope.OPENED.bytes()));
+        return Reception.TAKEN;
+    }
+
+    private Reception receiveMessage(HostName client, byte[] content, long now) {
+        if (!registered.contains(client)) {
+            outgoing.add(new Sent(client, SessionEnvelope.EXPIRED.bytes()));
+            return Reception.TAKEN;
+        }
+        if (content.length == 0) {
+            return Reception.TAKEN;
+        }
+        if (setup.code().toleratesDuplicates()) {
+            return deliver(client, content, now);
+        }
+        var frame = SessionFrame.read(content);
+        return frame == null ? Reception.MALFORMED : receiveFrame(client, frame, now);
+    }
+
+    private Reception deliverNumbered(HostName client, SessionFrame frame, long now) {
+        if (listener != null) {
+            listener.delivering(frame.number());
+        }
+        var reception = host.receive(client, frame.message(), now);
+        if (listener != null) {
+            listener.delivering(0);
+        }
+        return reception;
+    }
+
+    private Reception deliver(HostName source, byte[] message, long now) {
+        var reception = host.receive(source, message, now);
+        collect();
+        return reception;
+    }
+
+    private Reception receiveFrame(HostName client, SessionFrame frame, long now) {
+        var channel = channel(client);
+        if (channel.isNew(frame)) {
+            var reception =
+                    setup.code().ordered() && channel.followsGap(frame)
+                            ? Reception.SKIPPED
+                            : deliverNumbered(client, frame, now);
+            if (reception != Reception.TAKEN) {
+                return reception;
+            }
+        }
+
+        if (channel.accept(frame)) {
+            outgoing.add(new Sent(client, channel.control(SessionFrame.ACK)));
+        }
+        if (frame.kind() == SessionFrame.POLL) {
+            channel.retransmit(bytes -> outgoing.add(new Sent(client, bytes)));
+        }
+        collect();
+        return Reception.TAKEN;
+    }
+
+    private Reception end(HostName client, long now) {
+        if (!registered.contains(client)) {
+            legacy.remove(client);
+            sessions.remove(client);
+            return Reception.TAKEN;
+        }
+        var farewell = setup.code().session(client, setup.hosts(), setup.parameters()).farewell();
+        var reception = farewell.isEmpty() ? Reception.TAKEN : deliver(client, farewell.get(), now);
+        if (reception == Reception.TAKEN) {
+            sessions.remove(client);
+            registered.remove(client);
+        }
+        return reception;
+    }
+
+    private SessionChannel channel(HostName client) {
+        return sessions.computeIfAbsent(client, _ -> new SessionChannel(replies));
+    }
+
+    /// Runs after every step, because a replay calls [#drain] at other times than the first run.
+    private void collect() {
+        for (var sent : host.drain()) {
+            if (setup.code().toleratesDuplicates()
+                    || setup.hosts().contains(sent.to())
+                    || legacy.contains(sent.to())) {
+                outgoing.add(sent);
+            } else {
+                outgoing.add(new Sent(sent.to(), channel(sent.to()).send(sent.message())));
+                replies++;
+            }
+        }
+    }
+
+    @Override
+    public boolean act(long now) {
+        boolean acted = host.act(now);
+        collect();
+        return acted;
+    }
+
+    @Override
+    public List<Sent> drain() {
+        var drained = outgoing;
+        outgoing = new ArrayList<>();
+        return drained;
+    }
+
+    @Override
+    public Supplier<byte[]> state() {
+        var out = new ByteWriter(64).putNumber(replies);
+        sessions.forEach((client, channel) -> channel.write(out.putName(client).put(kind(client))));
+        var table = out.finish();
+        var inner = host.state();
+        return () ->
+                new ByteWriter(64).putLong(MAGIC).putBytes(inner.get()).putBytes(table).finish();
+    }
+
+    @Override
+    public void watch(StepListener listener) {
+        this.listener = listener;
+        host.watch(listener);
+    }
+
+    @Override
+    public Map<String, String> fields() {
+        return host.fields();
+    }
+
+    @Override
+    public Optional<String> stateMachine() {
+        return host.stateMachine();
+    }
+
+    @Override
+    public Optional<ReplicaView> replicaView() {
+        return host.replicaView();
+    }
+}

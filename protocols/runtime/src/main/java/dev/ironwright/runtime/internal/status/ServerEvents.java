@@ -1,0 +1,66 @@
+package dev.ironwright.runtime.internal.status;
+
+import dev.ironwright.runtime.Counters;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.ReplicaView;
+import dev.ironwright.runtime.internal.net.CloseReason;
+import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.ConnectionRegistry;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Logs changes of leadership, membership and peer connections. Used on the host's thread only.
+public final class ServerEvents {
+
+    private static final Set<CloseReason> REJECTIONS =
+            Set.of(
+                    CloseReason.OTHER_CLUSTER,
+                    CloseReason.WRONG_NAME,
+                    CloseReason.CERTIFICATE,
+                    CloseReason.REFUSED_BY_PEER,
+                    CloseReason.NO_HELLO,
+                    CloseReason.BAD_FRAME,
+                    CloseReason.TOO_MANY);
+
+    /// Reasons can quote whatever the other side sent.
+    private static final int REASON_LENGTH = 300;
+
+    private final Consumer<String> log;
+    private final Counters counters;
+    private boolean leader;
+    private List<HostName> members = List.of();
+
+    public ServerEvents(Consumer<String> log, Counters counters) {
+        this.log = log;
+        this.counters = counters;
+    }
+
+    public void observe(ReplicaView replica) {
+        if (replica.isLeader() != leader) {
+            leader = !leader;
+            counters.add(Counters.Count.LEADER_CHANGES);
+            ServerLog.info(log, leader ? "became leader" : "is no longer leader");
+        }
+        var current = replica.members();
+        if (!current.equals(members)) {
+            members = current;
+            ServerLog.info(log, "members are " + members);
+        }
+    }
+
+    public void closed(Connection connection, CloseReason why, String detail) {
+        var peer = connection.peer();
+        var name =
+                peer == null || peer.host().role().equals(ConnectionRegistry.CLIENT)
+                        ? ""
+                        : " with " + peer.host();
+        if (REJECTIONS.contains(why)) {
+            var message = "connection%s rejected: %s".formatted(name, detail);
+            log.accept(message.substring(0, Math.min(message.length(), REASON_LENGTH)));
+        } else if (!name.isEmpty() && connection.isAccepted() && why != CloseReason.HERE) {
+            log.accept("connection%s lost: %s".formatted(name, detail));
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.explorer.Coverage.ClaimCoverage;
+import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.check.LivenessDetails;
+import dev.ironwright.invariants.liveness.ClaimResult;
+import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.ModelBounds;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.workbench.run.Subject;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The result of checking one claim.
+///
+/// @param detail a sentence that explains the outcome, or empty
+/// @param tuples the number of argument tuples evaluated
+/// @param evidence the search that produced the result, if any
+public record ClaimFinding(
+        ClaimVerdict outcome, String detail, long tuples, Optional<Evidence> evidence) {
+
+    /// Before any search.
+    public static final ClaimFinding NONE =
+            new ClaimFinding(
+                    ClaimVerdict.NOT_ASKED,
+                    "This claim has not been checked yet.",
+                    0,
+                    Optional.empty());
+
+    /// Where the bounds leave it out.
+    static final ClaimFinding LEFT_OUT =
+            new ClaimFinding(
+                    ClaimVerdict.NOT_ASKED,
+                    "This claim does not apply within these bounds.",
+                    0,
+                    Optional.empty());
+
+    /// What a search says of this claim, and no more than that.
+    public static ClaimFinding of(String claim, Evidence evidence) {
+        if (!evidence.asks(claim)) {
+            return LEFT_OUT;
+        }
+        return evidence.decided(claim)
+                .map(result -> ofBehaviours(result, evidence))
+                .orElseGet(() -> ofStates(claim, evidence));
+    }
+
+    /// True when a search for this claim alone may say more: something else ended this one.
+    boolean open() {
+        return outcome == ClaimVerdict.UNKNOWN
+                && evidence.filter(it -> !(it.verdict() instanceof Verdict.HoldsWithin))
+                        .isPresent();
+    }
+
+    /// This, or what was known before, when that says more of the same within the same bounds.
+    ///
+    /// @param now what this was found of
+    ClaimFinding atLeast(ClaimFinding before, Subject now) {
+        boolean less = outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_ASKED;
+        return less && before.evidence.filter(it -> it.subject().alike(now)).isPresent()
+                ? before
+                : this;
+    }
+
+    private static ClaimFinding ofBehaviours(ClaimResult result, Evidence evidence) {
+        var outcome =
+                switch (result.answer()) {
+                    case LivenessVerdict.Holds _ ->
+                            result.notes().isEmpty() ? ClaimVerdict.HOLDS : ClaimVerdict.VACUOUS;
+                    case LivenessVerdict.Evaded _ -> ClaimVerdict.VIOLATED;
+                    case LivenessVerdict.Broken _ -> ClaimVerdict.BROKEN_CHAIN;
+                    case LivenessVerdict.Undecided _ -> ClaimVerdict.UNKNOWN;
+                };
+        var text =
+                outcome == ClaimVerdict.VACUOUS
+                        ? result.claim() + " " + String.join("; ", result.notes())
+                        : LivenessDetails.outcome(result);
+        var assumed = new ModelBounds(evidence.subject().instance()).assumptions();
+        return of(outcome, text + "." + assumed, result, evidence);
+    }
+
+    /// Returns the status followed by its evidence. Evaluates claims, so call it in the background.
+    List<ReportLine> explain(String claim) {
+        var style =
+                switch (outcome) {
+                    case HOLDS, REACHED -> ReportLine.Style.GOOD;
+                    case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> ReportLine.Style.BAD;
+                    case VACUOUS -> ReportLine.Style.CAUTION;
+                    case UNKNOWN, NOT_ASKED -> ReportLine.Style.TEXT;
+                };
+        var lines = new ArrayList<>(List.of(ReportLine.of(style, detail)));
+        evidence.ifPresent(it -> {
+            var subject = it.subject();
+            lines.addAll(
+                    ReportLine.of(
+                            subject, subject.document(it.found()).claim(claim), subject.command()));
+            if (it.together() > 1) {
+                lines.add(
+                        ReportLine.of(
+                                ReportLine.Style.QUIET,
+                                "%d claims were checked together, in %s."
+                                        .formatted(it.together(), Words.duration(it.time()))));
+            }
+        });
+        return lines;
+    }
+
+    private static ClaimFinding of(
+            ClaimVerdict outcome, String detail, ClaimResult result, Evidence evidence) {
+        return new ClaimFinding(outcome, detail, result.tuples(), Optional.of(evidence));
+    }
+
+    private static ClaimFinding ofStates(String claim, Evidence evidence) {
+        var report = evidence.found().report();
+        var kind = ClaimKind.of(evidence.subject().instance().model(), claim);
+        var coverage =
+                report.coverage().claims().stream()
+                        .filter(it -> it.claim().equals(claim))
+                        .findFirst()
+                        .orElse(new ClaimCoverage(claim, 0));
+        if (report.goals().containsKey(claim)) {
+            return of(ClaimVerdict.REACHED, "This goal is reachable.", coverage, evidence);
+        }
+        return switch (report.verdict()) {
+            case Verdict.Violated(var name, var _, var _, var _)
+                    when name.equals(claim) || evidence.found().broken().contains(claim) ->
+                    of(
+                            ClaimVerdict.VIOLATED,
+                            "The search found a counterexample.",
+                            coverage,
+                            evidence);
+            case Verdict.Unreached(var goals) when goals.contains(claim) ->
+                    of(
+                            ClaimVerdict.NOT_REACHED,
+                            "No reachable state satisfies this goal.",
+                            coverage,
+                            evidence);
+            case Verdict.HoldsWithin(var limit, var _, var _) ->
+                    evidence.exploredAll() && kind.mustBeAsked()
+                            ? explored(coverage, evidence)
+                            : of(
+                                    ClaimVerdict.UNKNOWN,
+                                    "Undecided: " + VerdictSentence.cause(limit) + ".",
+                                    coverage,
+                                    evidence);
+            case Verdict.Failed(var mistake, var _) ->
+                    of(ClaimVerdict.UNKNOWN, mistake.what() + ".", coverage, evidence);
+            case Verdict.Violated _, Verdict.Deadlock _ ->
+                    of(
+                            ClaimVerdict.UNKNOWN,
+                            "Undecided: another violation or a deadlock ended the search.",
+                            coverage,
+                            evidence);
+            case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
+                    kind.mustBeAsked()
+                            ? explored(coverage, evidence)
+                            : of(
+                                    ClaimVerdict.UNKNOWN,
+                                    "The search did not decide this claim.",
+                                    coverage,
+                                    evidence);
+        };
+    }
+
+    /// Every state was explored, and the claim was false of none.
+    private static ClaimFinding explored(ClaimCoverage coverage, Evidence evidence) {
+        var idle = idle(coverage);
+        if (coverage.tuples() == 0) {
+            var detail =
+                    "The claim was never evaluated: no explored state has values for its"
+                            + " parameters.";
+            return of(ClaimVerdict.VACUOUS, detail, coverage, evidence);
+        }
+        if (!idle.isEmpty() && idle.size() == coverage.premises().size()) {
+            return of(
+                    ClaimVerdict.VACUOUS,
+                    "None of the claim's premises is ever true.",
+                    coverage,
+                    evidence);
+        }
+        var constraints =
+                evidence.found().report().remarks().edge().leftOut().stream()
+                        .map(Edge.LeftOut::constraint)
+                        .toList();
+        var within =
+                constraints.isEmpty()
+                        ? ""
+                        : " and constraints (" + String.join(", ", constraints) + ")";
+        return of(
+                ClaimVerdict.HOLDS,
+                "No state within the bounds" + within + " violates this claim.",
+                coverage,
+                evidence);
+    }
+
+    /// The parts whose premise was never true.
+    static List<String> idle(ClaimCoverage coverage) {
+        return coverage.premises().entrySet().stream()
+                .filter(part -> part.getValue() == 0)
+                .map(part -> part.getKey())
+                .toList();
+    }
+
+    private static ClaimFinding of(
+            ClaimVerdict outcome, String detail, ClaimCoverage coverage, Evidence evidence) {
+        return new ClaimFinding(outcome, detail, coverage.tuples(), Optional.of(evidence));
+    }
+}

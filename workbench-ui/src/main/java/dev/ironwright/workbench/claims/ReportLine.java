@@ -1,0 +1,98 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.text.DocumentText;
+import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// One styled line of a report displayed in the window.
+///
+/// @param trace a related trace that the user can open
+/// @param figure a table or timeline drawn instead of the text
+public record ReportLine(
+        Style style, String text, Optional<DisplayedTrace> trace, Optional<Block> figure) {
+
+    /// The visual style of a report line.
+    public enum Style {
+        HEADING,
+        TEXT,
+        GOOD,
+        BAD,
+        CAUTION,
+        QUIET,
+        /// Monospaced text.
+        CODE
+    }
+
+    public static ReportLine of(Style style, String text) {
+        return new ReportLine(style, text, Optional.empty(), Optional.empty());
+    }
+
+    /// A line with a trace to open.
+    public static ReportLine opening(String text, DisplayedTrace trace) {
+        return new ReportLine(Style.TEXT, text, Optional.of(trace), Optional.empty());
+    }
+
+    /// Renders a report as lines, with its conclusion and warnings first.
+    public static List<ReportLine> of(Subject subject, Document document) {
+        var lines = new ArrayList<ReportLine>();
+        document.conclusion().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
+        document.warnings().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
+        for (var block : document.body()) {
+            switch (block) {
+                case Block.Heading(var text) -> lines.add(of(Style.HEADING, text));
+                case Block.Text(var mood, var _, var text) -> lines.add(of(style(mood), text));
+                case Block.Items(var label, var items) ->
+                        lines.add(
+                                of(
+                                        Style.TEXT,
+                                        (label.isEmpty() ? "" : label + ": ")
+                                                + String.join(" · ", items)));
+                case Block.Code code -> lines.add(of(Style.CODE, code.text()));
+                case Block.Steps(var text, var _, var trace) ->
+                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                case Block.TraceLink(var _, var text, var trace) ->
+                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                case Block.Table _, Block.History _ ->
+                        lines.add(
+                                new ReportLine(
+                                        Style.CODE,
+                                        plain(block),
+                                        Optional.empty(),
+                                        Optional.of(block)));
+                case Block.ModelError _ -> lines.add(of(Style.CODE, plain(block)));
+                case Block.Gap _ -> {}
+            }
+        }
+        return lines;
+    }
+
+    /// Renders a report, followed by the command that produces it in a terminal.
+    public static List<ReportLine> of(Subject subject, Document document, String command) {
+        return of(
+                subject,
+                document.with(
+                        List.of(
+                                new Block.Heading("Equivalent command"),
+                                new Block.Code(Severity.NEUTRAL, 1, command))));
+    }
+
+    private static String plain(Block block) {
+        return String.join("\n", DocumentText.PLAIN.lines(block));
+    }
+
+    private static Style style(Severity mood) {
+        return switch (mood) {
+            case GOOD -> Style.GOOD;
+            case BAD -> Style.BAD;
+            case CAUTION -> Style.CAUTION;
+            case NEUTRAL, WORKING, WAITING -> Style.TEXT;
+        };
+    }
+}

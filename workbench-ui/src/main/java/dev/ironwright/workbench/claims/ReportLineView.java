@@ -1,0 +1,123 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.CopyField;
+import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.theme.Icons;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.function.Consumer;
+
+/// Renders one report line, with a button that opens its trace if it has one.
+public final class ReportLineView extends HBox {
+
+    private static final int UNWRAPPED_CELL = 24;
+
+    /// @param open shows its trace
+    public ReportLineView(ReportLine reason, Consumer<DisplayedTrace> open) {
+        setSpacing(8);
+        setAlignment(Pos.TOP_LEFT);
+        if (reason.figure().isPresent()) {
+            var block = reason.figure().get();
+            Node figure =
+                    block instanceof Block.History(var history)
+                            ? new HistoryView(history)
+                            : table((Block.Table) block);
+            HBox.setHgrow(figure, Priority.ALWAYS);
+            getChildren().add(figure);
+            return;
+        }
+        switch (reason.style()) {
+            case HEADING -> {
+                var heading = text(reason, "heading");
+                heading.getStyleClass().add("why-heading");
+                getChildren().add(heading);
+            }
+            case TEXT -> getChildren().add(text(reason, "why-text"));
+            case GOOD ->
+                    getChildren()
+                            .addAll(
+                                    sign(Icons.of(Feather.CHECK, "icon-good")),
+                                    text(reason, "why-text"));
+            case BAD ->
+                    getChildren()
+                            .addAll(
+                                    sign(Icons.of(Feather.X, "icon-bad")),
+                                    text(reason, "why-text"));
+            case CAUTION ->
+                    getChildren()
+                            .addAll(
+                                    sign(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
+                                    text(reason, "why-text"));
+            case QUIET -> getChildren().add(text(reason, "quiet"));
+            case CODE -> getChildren().add(text(reason, "why-code"));
+        }
+        reason.trace()
+                .ifPresent(trace -> {
+                    var button = Buttons.link("Open the trace", () -> open.accept(trace));
+                    button.getStyleClass().add("open-trace");
+                    setAlignment(Pos.CENTER_LEFT);
+                    getChildren().addAll(Panes.spacer(), button);
+                });
+    }
+
+    private static Node table(Block.Table table) {
+        var grid = new GridPane(12, 4);
+        for (int row = 0; row < table.rows().size(); row++) {
+            for (var cell : table.rows().get(row)) {
+                var label =
+                        text(
+                                ReportLine.of(ReportLine.Style.TEXT, cell.text()),
+                                row == 0 ? "quiet" : cellStyle(cell.mood()));
+                if (cell.text().length() <= UNWRAPPED_CELL) {
+                    label.setMinWidth(USE_PREF_SIZE);
+                }
+                grid.addRow(row, label);
+            }
+        }
+        return grid;
+    }
+
+    static String cellStyle(Severity mood) {
+        return switch (mood) {
+            case GOOD -> "cell-good";
+            case BAD -> "cell-bad";
+            case CAUTION -> "cell-caution";
+            case NEUTRAL, WORKING, WAITING -> "why-text";
+        };
+    }
+
+    private static Label text(ReportLine reason, String styleClass) {
+        var label = new Label(reason.text());
+        label.getStyleClass().add(styleClass);
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
+        label.setMaxWidth(Double.MAX_VALUE);
+        var copy = new MenuItem("Copy");
+        copy.setOnAction(_ -> CopyField.copy(reason.text()));
+        label.setContextMenu(new ContextMenu(copy));
+        HBox.setHgrow(label, Priority.ALWAYS);
+        return label;
+    }
+
+    private static Node sign(Node icon) {
+        var holder = new HBox(icon);
+        holder.setMinWidth(USE_PREF_SIZE);
+        holder.setMaxHeight(USE_PREF_SIZE);
+        holder.getStyleClass().add("why-sign");
+        return holder;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.ironwright.workbench.run;
+
+import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.report.Words;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Formats the statistics of a search.
+public final class StatisticTiles {
+
+    /// A formatted statistic with its label and tooltip.
+    public record Figure(String name, String value, String meaning) {}
+
+    private StatisticTiles() {}
+
+    /// Returns the statistics, with dashes until the first progress report.
+    public static List<Figure> of(RunState state) {
+        return switch (state) {
+            case RunState.Running(_, _, var latest) ->
+                    figures(
+                            latest.map(Progress.Snapshot::census),
+                            latest.map(Progress.Snapshot::memory));
+            case RunState.Finished(_, var report, var latest) ->
+                    figures(Optional.of(report.census()), latest.map(Progress.Snapshot::memory));
+            case RunState.Idle _, RunState.Crashed _ -> figures(Optional.empty(), Optional.empty());
+        };
+    }
+
+    private static List<Figure> figures(Optional<Census> census, Optional<Long> memory) {
+        return List.of(
+                new Figure(
+                        "Distinct states",
+                        census.map(c -> Words.count(c.distinct())).orElse("–"),
+                        "Distinct states found so far, including initial states."),
+                new Figure(
+                        "Generated",
+                        census.map(c -> Words.count(c.generated())).orElse("–"),
+                        "Initial states and every enabled step, whether or not it led to a new"
+                                + " state."),
+                new Figure(
+                        "Queue",
+                        census.map(c -> Words.count(c.queued())).orElse("–"),
+                        "States that have been found but not yet expanded."),
+                new Figure(
+                        "Depth",
+                        census.map(c -> Words.count(c.depth())).orElse("–"),
+                        "Search depth. Initial states have depth 1."),
+                new Figure(
+                        "Rate",
+                        census.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
+                        "Generated states per second, over the whole run."),
+                new Figure(
+                        "Memory",
+                        memory.map(Words::memory).orElse("–"),
+                        "Heap in use while the search runs."),
+                new Figure(
+                        "Time",
+                        census.map(c -> Words.duration(c.elapsed())).orElse("–"),
+                        "Time elapsed since the search started."));
+    }
+}

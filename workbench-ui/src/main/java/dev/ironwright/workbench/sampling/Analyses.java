@@ -1,0 +1,181 @@
+package dev.ironwright.workbench.sampling;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.estimate.EstimateDocument;
+import dev.ironwright.invariants.internal.estimate.Estimation;
+import dev.ironwright.invariants.internal.generate.Generation;
+import dev.ironwright.invariants.internal.mutate.MutationDocument;
+import dev.ironwright.invariants.internal.mutate.MutationTesting;
+import dev.ironwright.invariants.internal.simulate.Simulation;
+import dev.ironwright.invariants.internal.simulate.SimulationDocument;
+import dev.ironwright.invariants.report.Words;
+import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.services.BackgroundJob;
+import dev.ironwright.workbench.services.Threads;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Runs size estimation, simulation, mutation testing, code generation and trace reduction in
+/// the background, each with its own view model.
+public final class Analyses {
+
+    private final AnalysisViewModel size;
+    private final AnalysisViewModel walks;
+    private final AnalysisViewModel mutants;
+    private final AnalysisViewModel code;
+    private final AnalysisViewModel steps;
+    private final WalkFormViewModel form =
+            new WalkFormViewModel(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE));
+
+    public Analyses(Threads threads) {
+        size = new AnalysisViewModel(threads);
+        walks = new AnalysisViewModel(threads);
+        mutants = new AnalysisViewModel(threads);
+        code = new AnalysisViewModel(threads);
+        steps = new AnalysisViewModel(threads);
+    }
+
+    public AnalysisViewModel mutants() {
+        return mutants;
+    }
+
+    public AnalysisViewModel code() {
+        return code;
+    }
+
+    /// The atomic steps of a trace.
+    public AnalysisViewModel steps() {
+        return steps;
+    }
+
+    public AnalysisViewModel size() {
+        return size;
+    }
+
+    public AnalysisViewModel walks() {
+        return walks;
+    }
+
+    public WalkFormViewModel form() {
+        return form;
+    }
+
+    /// Forgets all, because another model is open.
+    public void clear() {
+        size.clear();
+        walks.clear();
+        mutants.clear();
+        code.clear();
+        steps.clear();
+    }
+
+    /// Tries small mistakes in the model.
+    ///
+    /// @param command the command line that does the same
+    public void mutate(Subject subject, String command) {
+        var request =
+                new MutationTesting(subject.model(), subject.instance(), subject.plan().deadlock());
+        mutants.ask(
+                "Checking the original model",
+                (control, progress) -> {
+                    var result = request.run(control, states(progress), progress, _ -> {});
+                    var document = new MutationDocument(result, subject.model().sources());
+                    return ReportLine.of(subject, document.full().with(document.trials()), command);
+                });
+    }
+
+    /// Writes the implementation into this folder, when it does the same as the model.
+    ///
+    /// @param command the command line that does the same
+    public void generate(Subject subject, Path folder, String command) {
+        var output = new Generation.Output(folder, false, false, command);
+        var request =
+                new Generation(
+                        subject.spec(),
+                        subject.model(),
+                        subject.request(),
+                        Set.of(),
+                        Optional.empty(),
+                        output);
+        code.ask(
+                "Generating",
+                (control, progress) -> {
+                    var result =
+                            request.run(
+                                    control,
+                                    news -> {
+                                        states(progress).on(news);
+                                        if (news instanceof Progress.Ended) {
+                                            progress.accept("Comparing the code with the model");
+                                        }
+                                    });
+                    return ReportLine.of(subject, result.document(), command);
+                });
+    }
+
+    /// Reduces an execution to atomic steps, with its receives and sends in another order each
+    /// time.
+    public void reduce(Subject subject, Trace trace) {
+        long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
+        steps.ask("Reducing", (_, _) -> AtomicStepsReport.of(subject, trace, seed));
+    }
+
+    /// Explores for as long as the form allows, or for ten seconds.
+    ///
+    /// @param command the command line that does the same, with these options
+    public void estimate(Subject subject, Function<Map<String, String>, String> command) {
+        var request = new Estimation(subject.instance(), subject.plan(), false);
+        var time = request.plan().maxTime();
+        var text =
+                command.apply(
+                        time.equals(subject.plan().maxTime())
+                                ? Map.of("--max-time", time.toMillis() + "ms")
+                                : Map.of());
+        size.ask(
+                "Exploring for " + Words.duration(time) + ", then with smaller bounds",
+                (control, progress) -> {
+                    var result = request.run(control, states(progress));
+                    return ReportLine.of(subject, new EstimateDocument(result).full(), text);
+                });
+    }
+
+    private static Progress.Listener states(Consumer<String> progress) {
+        return BackgroundJob.snapshots(news ->
+                progress.accept("Exploring: " + Words.count(news.census().distinct(), "state")));
+    }
+
+    /// Walks as the form says.
+    ///
+    /// @param command the command line that does the same, with these options
+    /// @throws IllegalArgumentException when a number in the form is none
+    public void walk(Subject subject, Function<Map<String, String>, String> command) {
+        var plan = form.plan(subject.plan().deadlock());
+        var walked =
+                new Subject(
+                        subject.spec(),
+                        subject.model(),
+                        subject.instance(),
+                        subject.plan(),
+                        command.apply(WalkFormViewModel.flags(plan)));
+        var request =
+                new Simulation(subject.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
+        walks.ask(
+                "Simulating",
+                (control, progress) -> {
+                    var result = request.run(control, text -> progress.accept(text.get()));
+                    var document =
+                            new SimulationDocument(
+                                    subject.instance(), subject.model().sources(), result);
+                    return ReportLine.of(walked, document.full(), walked.command());
+                });
+    }
+}

@@ -1,0 +1,16 @@
+package dev.ironwright.workbench.source;
+
+import dev.ironwright.workbench.files.FileText;
+
+/// A conflict between the editor's text and an external change to its file.
+public sealed interface EditConflict {
+
+    /// The file changed both in the editor and on disk; `theirs` is the version on disk.
+    record Changed(FileText theirs) implements EditConflict {}
+
+    /// The file was deleted or renamed.
+    record Gone() implements EditConflict {}
+
+    /// The file is no longer readable.
+    record Unreadable(String why) implements EditConflict {}
+}

@@ -1,0 +1,41 @@
+package dev.ironwright.workbench.source;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Maps a model's source files to their paths in a copy, preserving the folder structure.
+public final class ModelCopy {
+
+    private ModelCopy() {}
+
+    /// The texts of a copy: one file, or a folder with the same files below it.
+    public static Map<Path, String> of(List<OpenFile> files, Path target) {
+        if (files.size() == 1) {
+            return Map.of(target, files.getFirst().copy());
+        }
+        var root = root(files.stream().map(file -> Path.of(file.name())).toList());
+        var copies = new LinkedHashMap<Path, String>();
+        for (var file : files) {
+            var name = Path.of(file.name());
+            var below = root.map(folder -> folder.relativize(name)).orElse(name);
+            copies.put(target.resolve(below.toString()), file.copy());
+        }
+        return copies;
+    }
+
+    /// The innermost folder that holds all of them.
+    private static Optional<Path> root(List<Path> names) {
+        var root = Optional.ofNullable(names.getFirst().getParent());
+        while (root.isPresent()) {
+            var folder = root.get();
+            if (names.stream().allMatch(name -> name.startsWith(folder))) {
+                return root;
+            }
+            root = Optional.ofNullable(folder.getParent());
+        }
+        return root;
+    }
+}

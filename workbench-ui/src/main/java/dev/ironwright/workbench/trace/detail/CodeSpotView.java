@@ -1,0 +1,97 @@
+package dev.ironwright.workbench.trace.detail;
+
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.workbench.code.CodeBox;
+import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.controls.Panes;
+
+import javafx.animation.PauseTransition;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.util.Duration;
+
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.List;
+
+/// A read-only editor that highlights the selected step's code.
+public final class CodeSpotView extends VBox {
+
+    private final Label file = new Label();
+    private final StackPane body = new StackPane();
+
+    /// Made when there is code for the first time: that takes a while, and the window opens without.
+    private @Nullable CodeBox code;
+
+    /// Stands over the code where there is none to show. The code stays in the window all the while: lines of
+    /// a pane that is put back are styled before the colours of the theme can be looked up.
+    private final StackPane nowhere = new StackPane();
+
+    private final PauseTransition soon;
+
+    private final String title;
+    private @Nullable CodeSpot shown;
+
+    /// @param delay how long it waits for the next step, in milliseconds. Code takes longer to show than
+    ///     all the rest of a step: whoever walks fast need not wait for it, nor for two panes at once.
+    public CodeSpotView(String title, ObservableValue<CodeSpot> spot, int delay) {
+        this.title = title;
+        soon = new PauseTransition(Duration.millis(delay));
+        getStyleClass().add("code-spot");
+        file.getStyleClass().add("badge-quiet");
+        var head = new HBox(8, Panes.heading(title), file);
+        head.setAlignment(Pos.CENTER_LEFT);
+        head.getStyleClass().add("pane-head");
+        body.getChildren().setAll(nowhere);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        getChildren().addAll(head, body);
+        soon.setOnFinished(_ -> show(spot.getValue()));
+        spot.subscribe(_ -> soon.playFromStart());
+    }
+
+    private void show(CodeSpot spot) {
+        if (spot.equals(shown)) {
+            return;
+        }
+        shown = spot;
+        nowhere.setVisible(spot instanceof CodeSpot.Nowhere);
+        switch (spot) {
+            case CodeSpot.Here(var name, var span) -> {
+                file.setText(shortName(span.file()) + " · " + name);
+                show(span);
+            }
+            case CodeSpot.Nowhere(var reason) -> {
+                file.setText("");
+                nowhere.getChildren().setAll(new EmptyPane(Feather.CODE, title, reason));
+                if (code != null) {
+                    code.setVisible(false);
+                }
+            }
+        }
+    }
+
+    private void show(Span span) {
+        if (code == null) {
+            code = new CodeBox();
+            code.area().setEditable(false);
+            body.getChildren().addFirst(code);
+        }
+        code.setVisible(true);
+        code.show(span.file().text());
+        // In this order: what is in sight is known until lines change.
+        code.reveal(span.firstLine(), span.lastLine());
+        code.markLines(
+                List.of(new CodeBox.Lines(span.firstLine(), span.lastLine(), "current-line")));
+    }
+
+    private static String shortName(SourceFile file) {
+        return file.name().substring(file.name().lastIndexOf('/') + 1);
+    }
+}

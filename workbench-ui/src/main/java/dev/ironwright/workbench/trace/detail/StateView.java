@@ -1,0 +1,275 @@
+package dev.ironwright.workbench.trace.detail;
+
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.trace.model.Field;
+import dev.ironwright.workbench.trace.model.StateCard;
+import dev.ironwright.workbench.trace.model.TraceSelection;
+import dev.ironwright.workbench.trace.model.WatchList;
+
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Displays host states and variables at the selected step, highlighting changes.
+public final class StateView extends VBox {
+
+    /// A value up to this length is shown whole.
+    private static final int LONG = 240;
+
+    /// How much is shown of a longer one.
+    private static final int SHOWN = 160;
+
+    /// How many lines are shown at either end of many that have not changed.
+    private static final int ENDS = 5;
+
+    private final TraceSelection model;
+    private final ObservableValue<String> chosen;
+    private final Optional<WatchList> watches;
+    private final VBox cards = new VBox();
+
+    /// One for all fields: each is a window of its own.
+    private final Tooltip offered = Buttons.tooltip("Click to watch or stop watching this field");
+
+    private final ScrollPane scroll = new ScrollPane(cards);
+
+    /// Of all hosts.
+    public StateView(TraceSelection model) {
+        this(model, new SimpleStringProperty(""));
+    }
+
+    /// Of all hosts; a click on the name of a field shows it at every step.
+    public StateView(TraceSelection model, WatchList watches) {
+        this(model, new SimpleStringProperty(""), Optional.of(watches));
+        watches.allProperty().subscribe(_ -> show());
+    }
+
+    /// @param chosen the name of the only card that is shown; empty for all
+    public StateView(TraceSelection model, ObservableValue<String> chosen) {
+        this(model, chosen, Optional.empty());
+    }
+
+    private StateView(
+            TraceSelection model, ObservableValue<String> chosen, Optional<WatchList> watches) {
+        this.watches = watches;
+        this.model = model;
+        this.chosen = chosen;
+        getStyleClass().add("state");
+        var only = new CheckBox("Changes only");
+        only.selectedProperty().bindBidirectional(model.onlyChangesProperty());
+        var head = new HBox(only);
+        head.getStyleClass().add("tab-head");
+        cards.getStyleClass().add("cards");
+        scroll.setFitToWidth(true);
+        scroll.getStyleClass().add("cards-scroll");
+        VBox.setVgrow(scroll, Priority.ALWAYS);
+        getChildren().addAll(head, scroll);
+        model.cardsProperty().subscribe(_ -> show());
+        model.onlyChangesProperty().subscribe(_ -> show());
+        chosen.subscribe(_ -> show());
+        sceneProperty().subscribe(_ -> Panes.afterLayout(this, this::reveal));
+    }
+
+    private void show() {
+        var only = model.onlyChangesProperty().get() && model.selectedProperty().get() > 0;
+        var name = chosen.getValue();
+        cards.getChildren()
+                .setAll(
+                        model.cardsProperty().get().stream()
+                                .filter(card -> name.isEmpty() || card.name().equals(name))
+                                .filter(card -> !only || card.changed())
+                                .map(card -> card(card, only))
+                                .toList());
+        if (model.selectedProperty().get() == 0) {
+            scroll.setVvalue(0);
+        } else if (name.isEmpty()) {
+            Panes.afterLayout(this, this::reveal);
+        }
+        if (cards.getChildren().isEmpty() && !model.cardsProperty().get().isEmpty()) {
+            var nothing =
+                    new Label(
+                            name.isEmpty()
+                                    ? "This step changed no host state or variable."
+                                    : "This step did not change " + name + ".");
+            nothing.getStyleClass().add("quiet");
+            cards.getChildren().add(nothing);
+        }
+    }
+
+    /// Scrolls to the first card that changed, when it is out of sight.
+    private void reveal() {
+        cards.getChildren().stream()
+                .filter(card -> card.getStyleClass().contains("card-changed"))
+                .findFirst()
+                .ifPresent(card -> {
+                    double room = scroll.getViewportBounds().getHeight();
+                    double hidden = cards.getHeight() - room;
+                    double top = card.getBoundsInParent().getMinY() - 10;
+                    double shown = scroll.getVvalue() * Math.max(0, hidden);
+                    double bottom = card.getBoundsInParent().getMaxY() + 10;
+                    if (hidden > 0 && (top < shown || bottom > shown + room)) {
+                        scroll.setVvalue(Math.clamp(top / hidden, 0, 1));
+                    }
+                });
+    }
+
+    private Node card(StateCard card, boolean only) {
+        var name = new Label(card.name());
+        name.getStyleClass().add("card-name");
+        if (card.role() >= 0) {
+            name.getStyleClass().add("lane-" + Math.floorMod(card.role(), 6));
+        }
+        var head = new HBox(8, name, Panes.spacer());
+        if (card.changed()) {
+            var badge = new Label("changed");
+            badge.getStyleClass().add("badge-changed");
+            badge.setMinWidth(USE_PREF_SIZE);
+            head.getChildren().add(badge);
+        }
+        var box = new VBox(head, fields(card, only));
+        box.getStyleClass().add("card");
+        box.getStyleClass().add(card.changed() ? "card-changed" : "card-same");
+        return box;
+    }
+
+    private Node fields(StateCard card, boolean only) {
+        var fields = card.fields();
+        var lines = new VBox();
+        lines.getStyleClass().add("fields");
+        int at = 0;
+        while (at < fields.size()) {
+            int end = at + 1;
+            while (end < fields.size() && isElement(fields.get(at), fields.get(end))) {
+                end++;
+            }
+            if (!only || fields.get(at).kind() != Field.Kind.SAME) {
+                lines(card, fields.subList(at, end), lines);
+            }
+            at = end;
+        }
+        if (fields.isEmpty()) {
+            lines.getChildren().add(new TextFlow(text("no state", "field-same")));
+        }
+        return lines;
+    }
+
+    /// True of unchanged elements that follow each other in one value.
+    private static boolean isElement(Field one, Field next) {
+        return one.depth() > 0
+                && next.depth() == one.depth()
+                && one.kind() == Field.Kind.SAME
+                && next.kind() == Field.Kind.SAME;
+    }
+
+    /// Of many elements the first and the last; a click shows the others.
+    private void lines(StateCard card, List<Field> fields, VBox into) {
+        int hidden = fields.size() - 2 * ENDS;
+        if (hidden < ENDS) {
+            fields.forEach(field -> into.getChildren().add(line(card, field)));
+            return;
+        }
+        fields.subList(0, ENDS).forEach(field -> into.getChildren().add(line(card, field)));
+        var more = new Hyperlink("%,d more".formatted(hidden));
+        more.getStyleClass().add("field-more");
+        var place = new TextFlow(more);
+        place.setPadding(indented(fields.getFirst()));
+        more.setOnAction(_ -> {
+            int index = into.getChildren().indexOf(place);
+            into.getChildren().remove(place);
+            into.getChildren()
+                    .addAll(
+                            index,
+                            fields.subList(ENDS, ENDS + hidden).stream()
+                                    .map(field -> line(card, field))
+                                    .toList());
+        });
+        into.getChildren().add(place);
+        fields.subList(ENDS + hidden, fields.size())
+                .forEach(field -> into.getChildren().add(line(card, field)));
+    }
+
+    private static Insets indented(Field field) {
+        return new Insets(1, 6, 1, 6 + 14.0 * field.depth());
+    }
+
+    /// The name, what it was, and what it is, on as many lines as it takes.
+    private TextFlow line(StateCard card, Field field) {
+        var flow = new TextFlow();
+        var kind = "field-" + field.kind().name().toLowerCase(Locale.ROOT);
+        flow.getStyleClass().addAll("field", kind);
+        flow.setPadding(indented(field));
+        var sign =
+                switch (field.kind()) {
+                    case ADDED -> "+ ";
+                    case REMOVED -> "− ";
+                    case SAME, CHANGED -> "";
+                };
+        if (!sign.isEmpty()) {
+            flow.getChildren().add(text(sign, "field-sign"));
+        }
+        if (!field.name().isEmpty()) {
+            flow.getChildren().add(text(field.name() + "  ", "field-name"));
+        }
+        field.before()
+                .ifPresent(old ->
+                        flow.getChildren()
+                                .addAll(text(cut(old), "field-before"), text(" → ", "field-sign")));
+        value(flow, field.value());
+        if (field.depth() == 0 && !field.name().isEmpty() && card.ofSystem()) {
+            watches.ifPresent(all -> offer(flow, all, card.variable() + "." + field.name()));
+        }
+        return flow;
+    }
+
+    /// A click on a field of the state itself shows it at every step.
+    private void offer(TextFlow line, WatchList watches, String field) {
+        line.getStyleClass().add(watches.has(field) ? "field-pinned" : "field-free");
+        line.setOnMouseClicked(event -> {
+            if (event.isStillSincePress()) { // else text was selected
+                watches.toggle(field);
+            }
+        });
+        Tooltip.install(line.getChildren().getFirst(), offered);
+    }
+
+    /// A long value is cut, and unfolded by a click.
+    private static void value(TextFlow flow, String value) {
+        if (value.length() <= LONG) {
+            flow.getChildren().add(text(value, "field-value"));
+            return;
+        }
+        var start = text(value.substring(0, SHOWN) + "… ", "field-value");
+        var more = new Hyperlink("%,d more".formatted(value.length() - SHOWN));
+        more.getStyleClass().add("field-more");
+        more.setOnAction(_ -> {
+            start.setText(value);
+            flow.getChildren().remove(more);
+        });
+        flow.getChildren().addAll(start, more);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= LONG ? text : text.substring(0, SHOWN) + "…";
+    }
+
+    private static Text text(String content, String styleClass) {
+        var text = new Text(content);
+        text.getStyleClass().addAll("field-text", styleClass);
+        return text;
+    }
+}

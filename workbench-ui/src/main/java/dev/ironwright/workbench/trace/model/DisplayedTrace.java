@@ -1,0 +1,140 @@
+package dev.ironwright.workbench.trace.model;
+
+import dev.ironwright.explorer.AbstractRun;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.workbench.run.Subject;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// A trace with the title and verdict needed to display it.
+///
+/// @param title a short description, such as `violates Agreement`
+/// @param detail the violated claim and its arguments, or empty
+/// @param beside the specification's corresponding execution, for a refinement violation
+/// @param loop the 0-based index of the state where the cycle starts, for an infinite trace
+public record DisplayedTrace(
+        Subject subject,
+        Trace trace,
+        Ending ending,
+        String title,
+        String detail,
+        Optional<AbstractRun> beside,
+        OptionalInt loop) {
+
+    /// A trace that stands alone.
+    public DisplayedTrace(
+            Subject subject, Trace trace, Ending ending, String title, String detail) {
+        this(subject, trace, ending, title, detail, Optional.empty(), OptionalInt.empty());
+    }
+
+    /// The outcome that a trace demonstrates.
+    public enum Ending {
+        VIOLATED("violated"),
+        /// A counterexample to induction, whose first state may be unreachable.
+        UNINDUCTIVE("not-inductive"),
+        /// A liveness violation.
+        NEVER("liveness"),
+        DEADLOCKED("deadlock"),
+        MISTAKEN("error"),
+        REACHED("reached"),
+        /// The closest approach to an unreachable goal.
+        FARTHEST("unreached");
+
+        private final String verdict;
+
+        Ending(String verdict) {
+            this.verdict = verdict;
+        }
+
+        /// What a stored trace says of it.
+        public String verdict() {
+            return verdict;
+        }
+
+        /// What the verdict of a stored trace says; that something is reached, when it says nothing
+        /// known.
+        public static Ending of(String verdict) {
+            return Arrays.stream(values())
+                    .filter(each -> each.verdict.equals(verdict))
+                    .findFirst()
+                    .orElse(REACHED);
+        }
+    }
+
+    /// True when the last state is where something is wrong. In a loop, no state is: all of it is.
+    public boolean endsBadly() {
+        int last = trace.length() - 1;
+        return switch (ending) {
+            case REACHED, FARTHEST -> false;
+            case NEVER -> loop.orElse(last) == last;
+            case VIOLATED, UNINDUCTIVE, DEADLOCKED, MISTAKEN -> true;
+        };
+    }
+
+    /// Everything that a check has to show: how far it comes towards goals that it does not
+    /// reach, then
+    /// what its report has.
+    public static List<DisplayedTrace> of(Subject subject, LivenessReport found) {
+        var all = new ArrayList<DisplayedTrace>();
+        found.obstacles()
+                .forEach(obstacle ->
+                        all.add(of(subject, TitledTrace.of(subject.instance(), obstacle))));
+        all.addAll(of(subject, found.report()));
+        return all;
+    }
+
+    /// Everything that a report has to show, the counterexample first.
+    public static List<DisplayedTrace> of(Subject subject, Report report) {
+        var all = new ArrayList<DisplayedTrace>();
+        of(subject, report.verdict()).ifPresent(all::add);
+        report.goals().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .forEach(goal -> all.add(reached(subject, goal.getKey(), goal.getValue())));
+        return all;
+    }
+
+    /// The counterexample of a verdict, when it has one.
+    public static Optional<DisplayedTrace> of(Subject subject, Verdict verdict) {
+        return TitledTrace.of(subject.instance(), verdict).map(it -> of(subject, it));
+    }
+
+    /// Returns a trace of a report, for display.
+    public static DisplayedTrace of(Subject subject, TitledTrace it) {
+        return new DisplayedTrace(
+                subject,
+                it.trace(),
+                Ending.of(it.verdict()),
+                it.title(),
+                it.detail(),
+                it.beside(),
+                it.loop());
+    }
+
+    /// Returns a trace that reaches a goal.
+    public static DisplayedTrace reached(Subject subject, String goal, Trace trace) {
+        return of(subject, TitledTrace.reaching(goal, trace));
+    }
+
+    /// Returns the trace as the terminal prints it, below its title and command.
+    public String text() {
+        var lines =
+                new ArrayList<>(List.of(subject.name() + " " + title, detail, subject.command()));
+        lines.removeIf(String::isEmpty);
+        lines.add("");
+        lines.addAll(
+                new TraceText(AnsiStyle.NONE).lines(TraceTree.of(trace, subject.instance()), loop));
+        return String.join("\n", lines) + "\n";
+    }
+}

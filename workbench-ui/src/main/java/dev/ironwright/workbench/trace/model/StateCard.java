@@ -1,0 +1,65 @@
+package dev.ironwright.workbench.trace.model;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The fields of one host, or the shared or ghost variables, compared with the previous state.
+///
+/// @param role the index of the host's role, which selects its colour, or -1 for variables
+public record StateCard(String name, int role, List<Field> fields) {
+
+    static final String SHARED = "shared variables";
+    static final String GHOST = "ghost variables";
+
+    /// False of a specification that is shown beside the system.
+    public boolean ofSystem() {
+        return role >= 0 || name.equals(SHARED) || name.equals(GHOST);
+    }
+
+    /// What a watched expression calls it.
+    public String variable() {
+        return switch (name) {
+            case SHARED -> WatchedExpression.SHARED;
+            case GHOST -> WatchedExpression.GHOST;
+            default -> name;
+        };
+    }
+
+    public boolean changed() {
+        return Field.changed(fields);
+    }
+
+    /// The cards of a state; without a state before, nothing has changed.
+    public static List<StateCard> of(Optional<GlobalState> before, GlobalState after) {
+        var cards = new ArrayList<StateCard>();
+        var roles = after.hosts().stream().map(at -> at.id().role()).distinct().toList();
+        for (var host : after.hosts()) {
+            var old = before.flatMap(state -> stateOf(host.id(), state));
+            cards.add(
+                    new StateCard(
+                            host.id().toString(),
+                            roles.indexOf(host.id().role()),
+                            Field.compare(old, host.state())));
+        }
+        after.shared()
+                .ifPresent(now ->
+                        cards.add(variables(SHARED, before.flatMap(GlobalState::shared), now)));
+        after.ghost()
+                .ifPresent(now ->
+                        cards.add(variables(GHOST, before.flatMap(GlobalState::ghost), now)));
+        return cards;
+    }
+
+    static StateCard variables(String name, Optional<Object> before, Object now) {
+        return new StateCard(name, -1, Field.compare(before, now));
+    }
+
+    private static Optional<Object> stateOf(HostId id, GlobalState state) {
+        return state.hosts().stream().filter(at -> at.id().equals(id)).findFirst().map(At::state);
+    }
+}

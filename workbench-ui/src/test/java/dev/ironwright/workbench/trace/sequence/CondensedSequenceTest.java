@@ -1,0 +1,115 @@
+package dev.ironwright.workbench.trace.sequence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
+import dev.ironwright.invariants.report.diagram.Sequence.Fate;
+import dev.ironwright.invariants.report.diagram.Sequence.Lane;
+import dev.ironwright.invariants.report.diagram.Sequence.Row;
+import dev.ironwright.workbench.trace.model.RepeatedSteps;
+import dev.ironwright.workbench.trace.model.StepRow;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+class CondensedSequenceTest {
+
+    /// A start, four rounds of a beat that is heard, and an end.
+    private static final List<String> TITLES =
+            Stream.of(
+                            List.of("Initial state", "Start"),
+                            List.of("Beat(1)", "Hear", "Beat(2)", "Hear", "Beat(3)", "Hear"),
+                            List.of("Beat(4)", "Hear", "Beat(5)", "Hear", "End", "Late"))
+                    .flatMap(List::stream)
+                    .toList();
+
+    private static List<StepRow> steps() {
+        var rows = new ArrayList<StepRow>();
+        for (int i = 0; i < TITLES.size(); i++) {
+            var host = TITLES.get(i).equals("Hear") ? "b0" : "a0";
+            rows.add(new StepRow(i, TITLES.get(i), host, 0, "", Optional.empty(), false));
+        }
+        return rows;
+    }
+
+    private static Sequence whole() {
+        var lanes = List.of(new Lane("a0", 0), new Lane("b0", 1), new Lane("c0", 2));
+        var rows = new ArrayList<Row>();
+        for (int i = 0; i < TITLES.size(); i++) {
+            rows.add(new Row(i, i == 0 ? -1 : TITLES.get(i).equals("Hear") ? 1 : 0, TITLES.get(i)));
+        }
+        var arrows =
+                List.of(
+                        new Arrow("beat", 0, 2, 1, 3, Fate.RECEIVED),
+                        new Arrow("start", 0, 1, 1, 5, Fate.RECEIVED),
+                        new Arrow("end", 0, 12, 2, 14, Fate.PENDING));
+        return new Sequence(lanes, rows, arrows);
+    }
+
+    @Test
+    void roundsAreFoundByTheirActions() {
+        var found = RepeatedSteps.in(steps());
+        assertEquals(List.of(new RepeatedSteps(2, 11, List.of("Beat", "Hear"))), found);
+        assertEquals("5 × (Beat, Hear)", found.getFirst().title());
+        assertEquals("a0, b0", found.getFirst().hosts(steps()));
+    }
+
+    @Test
+    void repeatedStepsHaveOneRow() {
+        var condensed = CondensedSequence.of(whole(), Set.of(), RepeatedSteps.in(steps()));
+        assertEquals(
+                List.of(
+                        new Row(0, -1, "Initial state"),
+                        new Row(1, 0, "Start"),
+                        new Row(2, -1, "5 × (Beat, Hear)"),
+                        new Row(3, 0, "End"),
+                        new Row(4, 0, "Late")),
+                condensed.sequence().rows());
+        assertEquals(
+                List.of(
+                        new Arrow("start", 0, 1, 1, 2, Fate.RECEIVED),
+                        new Arrow("end", 0, 3, 2, 5, Fate.PENDING)),
+                condensed.sequence().arrows());
+        assertEquals(List.of(0, 1, 11, 12, 13), condensed.steps().asList());
+        assertEquals(2, condensed.row(11));
+        assertEquals(-1, condensed.row(5));
+    }
+
+    @Test
+    void hiddenHostsTakeTheirStepsAndPacketsAlong() {
+        var condensed = CondensedSequence.of(whole(), Set.of("b0"), List.of());
+        assertEquals(
+                List.of("a0", "c0"),
+                condensed.sequence().lanes().stream().map(Lane::name).toList());
+        assertEquals(9, condensed.sequence().rows().size());
+        assertEquals(
+                List.of(new Arrow("end", 0, 7, 1, 9, Fate.PENDING)), condensed.sequence().arrows());
+        assertEquals(2, condensed.near(3));
+        assertEquals(4, condensed.step(3));
+    }
+
+    @Test
+    void repeatedStepsOfOneHostStandInItsLaneAndGoWithIt() {
+        var beats = List.of(new RepeatedSteps(2, 11, List.of("Beat")));
+        var rows = new ArrayList<Row>();
+        whole().rows()
+                .forEach(it ->
+                        rows.add(
+                                new Row(
+                                        it.index(),
+                                        beats.getFirst().contains(it.index()) ? 1 : it.lane(),
+                                        it.title())));
+        var whole = new Sequence(whole().lanes(), rows, List.of());
+        assertEquals(
+                new Row(2, 1, "10 × Beat"),
+                CondensedSequence.of(whole, Set.of(), beats).sequence().rows().get(2));
+        var without = CondensedSequence.of(whole, Set.of("b0"), beats);
+        assertEquals(List.of(0, 1, 12, 13), without.steps().asList());
+    }
+}

@@ -1,0 +1,249 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.fixtures.Relays;
+import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.services.FileSettings;
+import dev.ironwright.workbench.source.ModelState;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Checks that edits survive external file changes, closing the window and crashes.
+class UnsavedEditsWindowTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void aCopyReplacesNothingUnasked() throws IOException {
+        var mended = folder.resolve("Peterson.java");
+        var other = folder.resolve("Peterson2.java");
+        Files.writeString(mended, "// mended by hand\n");
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("peterson");
+            window.chooseFiles(mended, mended, other);
+            window.click("#save-copy");
+            window.until("the question", () -> asks(window));
+            window.picture("50-replace");
+            window.click("#answer-cancel");
+            assertEquals("// mended by hand\n", Files.readString(mended));
+            window.click("#save-copy");
+            window.until("the question", () -> asks(window));
+            window.click("#answer-1");
+            window.until("the copy", () -> spec(window).equals(other.toString()));
+            assertEquals("// mended by hand\n", Files.readString(mended));
+            window.await(
+                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+        }
+    }
+
+    @Test
+    void aCopyOfSeveralFilesGoesIntoAFolderOfItsOwn() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("iron-kv");
+            int count = window.model().source().filesProperty().get().size();
+            var copy = folder.resolve("copy");
+            window.chooseFiles(copy);
+            window.click("#save-copy");
+            window.until("the copy", () -> spec(window).equals(copy.toString()));
+            window.await(
+                    window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
+            assertEquals(count, window.model().source().filesProperty().get().size());
+            assertTrue(window.model().source().homeProperty().get().isPresent());
+        }
+    }
+
+    @Test
+    void whatWasChangedElsewhereIsReadAnewOrAskedAbout() throws IOException {
+        var file = relay();
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open(file.toString());
+            Files.writeString(file, "// theirs\n" + Relays.text());
+            window.until("the new text", () -> window.text().startsWith("// theirs"));
+            edit(window, "mine");
+            Files.writeString(file, "// again\n" + Relays.text());
+            window.press(KeyCode.F5);
+            window.until("the question", () -> clashes(window));
+            assertEquals("// again\n" + Relays.text(), Files.readString(file));
+            assertEquals(Page.MODEL, window.model().pageProperty().get());
+            window.click("#show-difference");
+            window.picture("51-changed-elsewhere");
+            Fx.run(() -> window.appearance().toggle());
+            window.picture("52-changed-elsewhere-dark");
+            var mine = folder.resolve("Mine.java");
+            window.chooseFiles(mine);
+            window.click("#save-mine-as");
+            window.until("their text", () -> window.text().startsWith("// again"));
+            assertTrue(Files.readString(mine).startsWith("mine"));
+            window.clickInto(".source .styled-text-area");
+            window.press(KeyCode.CONTROL, KeyCode.Z);
+            window.until("my text again", () -> window.text().startsWith("mine"));
+        }
+    }
+
+    @Test
+    void eitherTextCanBeKept() throws IOException {
+        var file = relay();
+        try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
+            window.open(file.toString());
+            edit(window, "mine");
+            Files.writeString(file, "// theirs\n" + Relays.text());
+            window.until("the question", () -> clashes(window));
+            window.click("#keep-mine");
+            window.press(KeyCode.CONTROL, KeyCode.S);
+            window.until("the save", () -> !dirty(window));
+            assertTrue(Files.readString(file).startsWith("mine"));
+            edit(window, "more");
+            Files.writeString(file, Relays.text());
+            window.until("the question", () -> clashes(window));
+            window.click("#take-theirs");
+            window.until("their text", () -> window.text().equals(Relays.text()));
+            Files.delete(file);
+            window.until("the question", () -> clashes(window));
+            window.picture("53-deleted-dark");
+            window.click("#write-again");
+            window.until("the save", () -> !dirty(window));
+            assertEquals(Relays.text(), Files.readString(file));
+        }
+    }
+
+    @Test
+    void openingAnotherModelAsks() throws IOException {
+        var file = relay();
+        try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
+            window.open(file.toString());
+            edit(window, "mine");
+            window.clickLine(".library-tree", "die-hard");
+            window.until("the question", () -> asks(window));
+            window.picture("54-unsaved-dark");
+            window.press(KeyCode.ESCAPE);
+            assertFalse(asks(window));
+            assertTrue(window.text().startsWith("mine"));
+            assertEquals(file.toString(), spec(window));
+            window.clickLine(".library-tree", "die-hard");
+            window.click("#answer-1");
+            window.until("the other model", () -> spec(window).equals("die-hard"));
+            assertTrue(Files.readString(file).startsWith("mine"));
+        }
+    }
+
+    @Test
+    void closingAsks() throws IOException {
+        var file = relay();
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open(file.toString());
+            edit(window, "mine");
+            window.close("stays");
+            window.click("#answer-cancel");
+            window.close("stays");
+            window.click("#answer-1");
+            Fx.until("the end", () -> !window.isShown(), () -> "it is open");
+            assertTrue(Files.readString(file).startsWith("mine"));
+        }
+    }
+
+    @Test
+    void closingAsksWhileASearchGoesOn() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("two-phase-commit");
+            window.set("resourceManagers", "9");
+            window.press(KeyCode.F5);
+            window.await(window.model().run().stateProperty(), RunState::running);
+            window.close("stays");
+            window.picture("55-close-while-searching");
+            window.click("#answer-cancel");
+            assertTrue(window.model().run().running().get());
+            window.close("stays");
+            window.click("#answer-1");
+            Fx.until("the end", () -> !window.isShown(), () -> "it is open");
+        }
+    }
+
+    @Test
+    void textThatWasNotSavedSurvivesACrash() throws IOException {
+        var file = relay();
+        var kept = folder.resolve("settings").resolve("unsaved");
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings())) {
+            window.open(file.toString());
+            edit(window, "mine");
+            window.until("the kept text", () -> holds(kept, "mine"));
+        }
+        // The same process would not take its own text for lost.
+        try (var files = Files.list(kept)) {
+            Files.move(files.findFirst().orElseThrow(), kept.resolve("1-1.unsaved"));
+        }
+        Files.writeString(file, "// theirs\n" + Relays.text());
+        try (var window = new OpenWindow(Theme.DARK, 1280, 800, settings())) {
+            window.until("the question", () -> asks(window));
+            window.picture("56-recover-dark");
+            window.click("#answer-1");
+            window.until("my text", () -> window.text().startsWith("mine"));
+            window.until("the question about theirs", () -> clashes(window));
+            assertTrue(Files.readString(file).startsWith("// theirs"));
+            window.click("#keep-mine");
+            window.press(KeyCode.CONTROL, KeyCode.S);
+            window.until("the save", () -> !dirty(window));
+            assertTrue(Files.readString(file).startsWith("mine"));
+            window.until("an empty folder", () -> !holds(kept, ""));
+        }
+    }
+
+    private FileSettings settings() {
+        return new FileSettings(
+                folder.resolve("settings").resolve("window.properties"),
+                complaint -> {
+                    throw new AssertionError(complaint);
+                });
+    }
+
+    private static boolean holds(Path folder, String text) {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (var files = Files.list(folder)) {
+            var file = files.filter(each -> each.toString().endsWith(".unsaved")).findFirst();
+            return file.isPresent() && Files.readString(file.get()).contains(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path relay() throws IOException {
+        return Files.writeString(folder.resolve("Relay.java"), Relays.text());
+    }
+
+    private static void edit(OpenWindow window, String text) {
+        window.clickInto(".source .styled-text-area");
+        window.press(KeyCode.CONTROL, KeyCode.HOME);
+        window.type(text);
+        window.until("the typed text", () -> window.text().startsWith(text));
+    }
+
+    private static boolean asks(OpenWindow window) {
+        return window.model().questions().questionProperty().get().isPresent();
+    }
+
+    private static boolean clashes(OpenWindow window) {
+        return window.model().source().clashingProperty().get().isPresent();
+    }
+
+    private static boolean dirty(OpenWindow window) {
+        return window.model().source().dirtyProperty().get();
+    }
+
+    private static String spec(OpenWindow window) {
+        return window.model().source().specProperty().get();
+    }
+}

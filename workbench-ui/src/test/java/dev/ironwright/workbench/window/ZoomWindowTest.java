@@ -1,0 +1,108 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.event.Event;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.ScrollEvent;
+import javafx.stage.Window;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.stream.Stream;
+
+/// Tests window zoom and presentation mode.
+class ZoomWindowTest {
+
+    @Test
+    void everythingIsLargerAndTheDiagramAlone() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            window.open("lock:never-stops");
+            window.press(KeyCode.F5);
+            window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            window.focused(".trace");
+            window.press(KeyCode.CONTROL, KeyCode.EQUALS);
+            window.press(KeyCode.CONTROL, KeyCode.PLUS);
+            window.press(KeyCode.CONTROL, KeyCode.EQUALS);
+            window.press(KeyCode.CONTROL, KeyCode.EQUALS);
+            assertEquals(1.75, scale(window), 0.06);
+            window.picture("56-larger");
+            window.contextMenu(".steps", "#trace-menu");
+            assertEquals(16, menuFont(), 0.5, "as large as the window has room for");
+            Fx.run(ZoomWindowTest::closeMenus);
+            window.press(KeyCode.F1);
+            assertEquals("window.html#traces", window.manual());
+
+            window.press(KeyCode.SHIFT, KeyCode.F11);
+            window.until("the diagram alone", () -> !window.shows(".toolbar"));
+            window.press(KeyCode.UP);
+            window.until("the step", () -> window.model().trace().selectedProperty().get() == 2);
+            window.picture("57-presenting");
+            window.press(KeyCode.SHIFT, KeyCode.F11);
+            window.until("everything", () -> window.shows(".toolbar"));
+
+            window.press(KeyCode.CONTROL, KeyCode.MINUS);
+            assertTrue(scale(window) < 1.7);
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT0);
+            assertEquals(1, scale(window));
+            Fx.run(() -> Event.fireEvent(window.node(".toolbar"), wheelUpWithControl()));
+            assertTrue(scale(window) > 1);
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT0);
+            window.click("#save-the-trace-as…");
+            window.picture("58-usual-size");
+        }
+    }
+
+    /// As the mouse sends it; the robot of a window without a screen turns the wheel without the keys.
+    private static ScrollEvent wheelUpWithControl() {
+        return new ScrollEvent(
+                ScrollEvent.SCROLL,
+                20,
+                20,
+                20,
+                20,
+                false,
+                true,
+                false,
+                false,
+                false,
+                false,
+                0,
+                40,
+                0,
+                40,
+                ScrollEvent.HorizontalTextScrollUnits.NONE,
+                0,
+                ScrollEvent.VerticalTextScrollUnits.NONE,
+                0,
+                0,
+                null);
+    }
+
+    /// How large the entries of the open menu are written.
+    private static double menuFont() {
+        return Fx.call(() ->
+                menus().flatMap(menu -> menu.getScene().getRoot().lookupAll(".label").stream())
+                        .map(label -> ((Labeled) label).getFont().getSize())
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    private static void closeMenus() {
+        menus().toList().forEach(Window::hide);
+    }
+
+    private static Stream<Window> menus() {
+        return Window.getWindows().stream().filter(ContextMenu.class::isInstance);
+    }
+
+    private static double scale(OpenWindow window) {
+        return Fx.call(() -> window.appearance().scaleProperty().get());
+    }
+}
