@@ -186,7 +186,7 @@ public final class Client implements AutoCloseable {
         return pool.leader();
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public Endpoint endpoint() {
         return connections.endpoint();
     }

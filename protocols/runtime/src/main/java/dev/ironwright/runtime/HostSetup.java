@@ -36,13 +36,13 @@ public record HostSetup(
         }
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public Host start() {
         var host = code.start(self, hosts, parameters);
         return code.expiresSessions() ? new SessionHost(this, host) : host;
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public Host restore(byte[] state) throws IOException {
         return Snapshots.withLargeStack(() ->
                 code.expiresSessions()
@@ -51,7 +51,7 @@ public record HostSetup(
     }
 
     /// Returns a mutable copy of the parameters, including defaults.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public Map<String, String> allParameters() {
         var all = new TreeMap<>(code.parameters());
         all.putAll(parameters);

@@ -6,7 +6,7 @@ public final class HostStoppedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public HostStoppedException(String message) {
         super(message);
     }

@@ -85,7 +85,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return next;
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public int sessions() {
         return hello.names();
     }
@@ -95,7 +95,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     /// Flushes and disconnects for good, but leaves the thread running.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public void retire() {
         retired = true;
         dialers.forEach(Dialer::stop);

@@ -9,7 +9,7 @@ public final class SessionExpiredException extends IllegalStateException {
 
     private final long floor;
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public SessionExpiredException(HostName server, long floor) {
         super(
                 "the session has expired at %s. Check whether the request was executed before repeating it"
@@ -18,7 +18,7 @@ public final class SessionExpiredException extends IllegalStateException {
     }
 
     /// Returns a number that the requests of new sessions must exceed.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public long floor() {
         return floor;
     }

@@ -35,7 +35,7 @@ import java.util.function.LongUnaryOperator;
 /// configuration. Small frames can use UDP instead; see [Datagrams].
 public final class TcpTransport implements Transport, AutoCloseable {
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public static final int SERVER_FRAME = 1 << 28;
 
     static final int CLIENT_FRAME = 1 << 24;

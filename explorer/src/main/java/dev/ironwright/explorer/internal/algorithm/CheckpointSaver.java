@@ -86,7 +86,7 @@ final class CheckpointSaver implements AutoCloseable {
             throw CheckpointErrors.damaged(e);
         } catch (DiskException e) {
             close();
-            throw new CheckpointException(e.getMessage(), e);
+            throw new CheckpointException(String.valueOf(e.getMessage()), e);
         }
     }
 

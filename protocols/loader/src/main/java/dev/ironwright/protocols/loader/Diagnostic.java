@@ -9,13 +9,13 @@ package dev.ironwright.protocols.loader;
 public record Diagnostic(String file, int line, int column, String message, String sourceLine) {
 
     /// About a whole file.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public static Diagnostic of(String file, String message) {
         return new Diagnostic(file, 0, 0, message, "");
     }
 
     /// About a line of a file.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public static Diagnostic of(SourceFile file, int line, int column, String message) {
         return new Diagnostic(file.name(), line, column, message, file.line(line));
     }

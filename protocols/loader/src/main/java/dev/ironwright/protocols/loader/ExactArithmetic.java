@@ -72,7 +72,7 @@ public final class ExactArithmetic {
     ///
     /// @param classes provides the class files of the types that the code uses; stack maps need
     ///     their common superclasses
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public static byte[] in(byte[] classFile, ClassLoader classes) {
         var hierarchy =
                 ClassHierarchyResolver.ofResourceParsing(classes)

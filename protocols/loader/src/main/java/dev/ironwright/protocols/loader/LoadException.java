@@ -26,12 +26,12 @@ public final class LoadException extends RuntimeException {
         this.diagnostics = diagnostics.stream().sorted(IN_ORDER).toList();
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public LoadException(String message) {
         this(message, List.of());
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public LoadException(String message, Throwable cause) {
         super(message, cause);
         this.diagnostics = List.of();

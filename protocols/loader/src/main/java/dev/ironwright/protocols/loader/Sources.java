@@ -42,7 +42,7 @@ public final class Sources {
         return files.get();
     }
 
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public List<ParsedFile> parsed() {
         return parsed.get();
     }
@@ -74,7 +74,7 @@ public final class Sources {
     }
 
     /// Something that is to be said of a type, where it is declared.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public Diagnostic about(Class<?> type, String message) {
         return declared(type.getName())
                 .map(there -> Diagnostic.of(there.in().file(), there.lineOfName(""), 0, message))
@@ -87,7 +87,7 @@ public final class Sources {
     }
 
     /// The number of the file that this place is in; that of no file when it is in none.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public int indexOf(Mistake.Site site) {
         return locate(site).map(span -> files().indexOf(span.file())).orElse(files().size());
     }

@@ -36,7 +36,7 @@ public final class TextFile {
     }
 
     /// What a file with these bytes says, without its mark.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public static String decode(byte[] bytes) throws UndecodableException {
         var marked = encodingOf(bytes);
         var mark = marked.map(charset -> markOf(charset).length).orElse(0);

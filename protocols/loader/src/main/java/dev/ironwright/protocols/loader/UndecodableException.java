@@ -29,7 +29,7 @@ public final class UndecodableException extends CharacterCodingException {
     }
 
     /// What is wrong and what to do, without the line.
-    /// @hidden for the internal packages only
+    /// For internal use; this member is not public API.
     public String rule() {
         return rule;
     }
