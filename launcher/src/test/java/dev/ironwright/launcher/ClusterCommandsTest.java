@@ -117,11 +117,42 @@ class ClusterCommandsTest {
             assertRejected("needs all other servers", cluster, "replace", "1");
             assertRejected("may lack acknowledged writes", cluster, "replace", "1", "2");
             cluster.loseDisk(0);
-            cluster.run("restore", backup, "1");
-            cluster.run("restore", backup, "2");
+            assertRejected("needs --token", cluster, "restore", backup, "1");
+            cluster.run("restore", backup, "1", "--token=a");
+            cluster.run("restore", backup, "2", "--token=a");
             cluster.start(1, 2);
             assertTrue(large.equals(cluster.run("request", service.get("b"))));
             assertCannotJoin(cluster, 0);
+        }
+    }
+
+    @Test
+    void aDirectoryOfAnEarlierRestoreStopsOnlyItsOwnServer() throws Exception {
+        var service = Service.RAFT_SERVICE;
+        var backup = folder.resolve("backup").toString();
+        try (var cluster = start(code(service), 3, service.parameters(300))) {
+            cluster.run("backup", backup);
+            for (int i = 0; i < 3; i++) {
+                cluster.loseDisk(i);
+            }
+            cluster.run("restore", backup);
+            cluster.start(0, 1, 2);
+            cluster.awaitHealthy();
+            cluster.run("request", "put x rehearsal");
+            cluster.loseDisk(0);
+            cluster.loseDisk(1);
+            var stale = cluster.loseDisk(2);
+            cluster.run("restore", backup);
+            cluster.loseDisk(2);
+            Files.move(stale, cluster.directory(2));
+            cluster.start(0, 1);
+            cluster.run("request", "put x real");
+            cluster.start(2);
+            assertContains(
+                    "another cluster",
+                    cluster.running.get(2).failure().get(2, TimeUnit.MINUTES).toString());
+            cluster.stop(2);
+            assertEquals("real", cluster.run("request", "get x"));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /// The command line of [ClusterCommands]. Methods reject bad input with an
@@ -51,6 +52,9 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
                         || !(options.containsKey("--for") || options.containsKey("--clients")),
                 "--for and --clients apply to bench only");
         require(
+                command.equals("restore") || !options.containsKey("--token"),
+                "--token applies to restore only");
+        require(
                 options.getOrDefault("--format", "text").matches("text|json"),
                 "--format must be text or json");
         return new ClusterArguments(command, operands, options);
@@ -58,6 +62,15 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
 
     Path config() {
         return Path.of(options.getOrDefault("--config", "cluster.conf"));
+    }
+
+    /// Returns the token of a restore, which is random if one command restores all servers.
+    String token(boolean partial) {
+        require(
+                !partial || options.containsKey("--token"),
+                "restoring individual servers needs --token. Choose a new text for each restore,"
+                    + " and use it on every machine");
+        return options.getOrDefault("--token", UUID.randomUUID().toString());
     }
 
     boolean json() {

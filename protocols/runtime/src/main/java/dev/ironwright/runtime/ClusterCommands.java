@@ -53,6 +53,10 @@ public final class ClusterCommands {
     public static final List<Syntax> OPTIONS =
             List.of(
                     new Syntax(
+                            "--token",
+                            "TEXT",
+                            "identifies one restore; use the same new text on every machine"),
+                    new Syntax(
                             "--config",
                             "FILE",
                             "the cluster's configuration (default: cluster.conf)"),
@@ -122,7 +126,10 @@ public final class ClusterCommands {
             case "restore" -> {
                 var named = arguments.servers(1, configuration.servers());
                 var servers = named.isEmpty() ? configuration.servers() : named;
-                data.restore(Path.of(arguments.operands().getFirst()), servers);
+                data.restore(
+                        Path.of(arguments.operands().getFirst()),
+                        servers,
+                        arguments.token(servers.size() < configuration.servers().size()));
                 printDirectories(servers, "Start the servers once all of them are restored.");
             }
             default -> {

@@ -7,6 +7,7 @@ import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.host.Upgrade;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /// Backs up a cluster, and creates data directories from a backup or from the other servers.
 record ClusterData(HostCode code, ClusterConfiguration configuration) {
@@ -36,19 +38,33 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
                             + String.join("; ", admin.unreachable.values()));
         }
         var images = complete(admin.capture(Map.of()), newIncarnations(absent));
-        // A restored cluster has its own identity, so it cannot mix with the original servers.
-        var incarnations = List.copyOf(newIncarnations(configuration.servers()).values());
-        for (int i = 0; i < images.size(); i++) {
-            images.set(i, images.get(i).reincarnated(i, incarnations));
-        }
+        // Restores of different backups differ even if they use the same token.
+        reincarnate(images, List.copyOf(newIncarnations(configuration.servers()).values()));
         BackupFile.write(file, images);
     }
 
-    void restore(Path file, List<HostName> servers) throws IOException {
+    private static void reincarnate(List<ServerImage> images, List<Long> incarnations)
+            throws IOException {
+        for (int i = 0; i < images.size(); i++) {
+            images.set(i, images.get(i).reincarnated(i, incarnations));
+        }
+    }
+
+    /// Creates directories whose cluster identity depends on the backup and the token, so that
+    /// they cannot mix with the original servers or with those of another restore.
+    void restore(Path file, List<HostName> servers, String token) throws IOException {
         checkEmpty(servers);
         var images = new ArrayList<>(BackupFile.read(file));
         images.replaceAll(image -> image.with("cluster", configuration.name()));
         checkCompatible(configuration.servers().getFirst(), images.getFirst());
+        reincarnate(
+                images,
+                images.stream()
+                        .map(image ->
+                                (image.incarnation() + " " + token)
+                                        .getBytes(StandardCharsets.UTF_8))
+                        .map(name -> UUID.nameUUIDFromBytes(name).getLeastSignificantBits())
+                        .toList());
         install(images, servers);
     }
 

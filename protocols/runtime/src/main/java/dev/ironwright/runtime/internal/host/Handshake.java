@@ -163,8 +163,8 @@ public final class Handshake {
         if (hello.met() != 0 && hello.met() != incarnation) {
             throw new HostStoppedException(
                     ("this server has lost data: %s expects its data directory to have ID %016x,"
-                         + " not %016x. Start it with its previous data directory, or rebuild that"
-                         + " with the replace command.")
+                         + " not %016x. Start it with the directory that has that ID, or rebuild"
+                         + " that with the replace command.")
                             .formatted(peer.name, hello.met(), incarnation));
         }
         boolean known = hello.incarnation() == peer.incarnation;
@@ -174,7 +174,7 @@ public final class Handshake {
             throw new HostStoppedException(
                     ("this server has lost data: its data directory is older than its"
                                     + " last exchange with %s. Start it with the newest copy of the"
-                                    + " directory.")
+                                    + " directory, or rebuild it with the replace command.")
                             .formatted(peer.name));
         }
     }
