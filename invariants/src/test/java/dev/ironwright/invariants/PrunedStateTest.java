@@ -108,36 +108,36 @@ class PrunedStateTest {
     }
 
     /// Lists one initial state twice. The state is pruned, and violates the invariant.
-    static final class RepeatedStart implements Protocol<RepeatedStart.Bounds> {
-        record Bounds() {}
+    static final class RepeatedStart implements Protocol<RepeatedStart.NoBounds> {
+        record NoBounds() {}
 
-        record Counter(int n) {}
+        record Digit(int n) {}
 
         @Override
-        public Setup setup(Bounds bounds) {
-            var start = Outcome.to(new Counter(1));
+        public Setup setup(NoBounds bounds) {
+            var start = Outcome.to(new Digit(1));
             return new Setup()
                     .hosts(
-                            Counter.class,
+                            Digit.class,
                             1,
-                            _ -> Outcome.oneOf(List.of(Outcome.to(new Counter(0)), start, start)));
+                            _ -> Outcome.oneOf(List.of(Outcome.to(new Digit(0)), start, start)));
         }
 
-        record Stay() implements HostAction<Counter> {
+        record Stay() implements HostAction<Digit> {
             @Override
-            public Outcome<Counter> step(Counter self, Local at) {
+            public Outcome<Digit> step(Digit self, Local at) {
                 return to(self);
             }
         }
 
-        record Horizon(At<Counter> counter) implements Constraint {
+        record OnlyZero(At<Digit> counter) implements Constraint {
             @Override
             public boolean holds() {
                 return counter.state().n == 0;
             }
         }
 
-        record Zero(At<Counter> counter) implements Invariant {
+        record Zero(At<Digit> counter) implements Invariant {
             @Override
             public boolean holds() {
                 return counter.state().n == 0;

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// Looks up the transition-table row for one part of a state, such as a host and an incoming
-/// channel, and declares the state-vector slots on which that row depends.
+/// Looks up the cached transitions of one component of a state, such as a host with one
+/// incoming channel. Declares which elements of the state vector form the cache key.
 public final class RowSource {
 
     private final int[] slots;

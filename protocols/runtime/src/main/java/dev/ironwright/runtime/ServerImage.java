@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /// The contents of a data directory with an empty journal.
 ///
-/// @param properties those of the `identity` file
+/// @param properties the settings stored in the directory's `identity` file
 /// @param snapshot an encoded [HostState]
 record ServerImage(
         long incarnation,

@@ -180,14 +180,13 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 Action.class.isAssignableFrom(owner)
                         ? "the action %s declares the shared variables %s as a parameter"
                         : "%s reads the shared variables %s, which no action uses";
-        var remedy =
-                "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…,"
-                        + " %1$s>. If they are constant, move them into the bounds.";
+
         return new Mistake(
                         Mistake.Kind.NO_DOMAIN,
                         Mistake.Site.of(owner, parameter.name()),
                         problem.formatted(owner.getSimpleName(), type),
-                        remedy.formatted(type))
+                        "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…, %1$s>. If they are constant, move them into the bounds."
+                                .formatted(type))
                 .asException();
     }
 

@@ -97,7 +97,7 @@ record WellFormed(Setup setup) {
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
                             Mistake.Site.of(model.type(), "setup"),
-                            ("clocks with a skew of 0 can never advance (last tick: %d, hosts: %d)")
+                            "clocks with a skew of 0 can never advance (last tick: %d, hosts: %d)"
                                     .formatted(clocks.last(), hosts),
                             "Clocks tick one at a time, so they must be allowed to"
                                     + " differ. Use a skew of at least 1.")

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Loads models with the window's class path or, if it has none, with that of an opened trace.
+/// Loads models with the window's `--class-path`. Without that option, it uses the class path
+/// recorded in the trace file being opened.
 final class ModelOpener implements Services.Opener {
 
     private final List<Path> classPath;

@@ -42,11 +42,9 @@ public final class EstimateCommand implements Command {
                                 Options.value(
                                         "--max-time",
                                         "TIME",
-                                        "time for the main search (default: 10s);"
-                                                + " trials of smaller",
-                                        "bounds take a fifth of it each, up to twice"
-                                                + " as long in total,",
-                                        "and measuring the suggestions takes as long again"),
+                                        "time limit of the main search (default: 10s); with the",
+                                        "additional searches, the command takes up to 4 times as"
+                                                + " long"),
                                 Options.flag(
                                         "--apply",
                                         "repeats the search with the best suggestion"

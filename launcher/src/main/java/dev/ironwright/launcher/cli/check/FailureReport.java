@@ -20,7 +20,9 @@ import java.util.Optional;
 /// Prints a command's failure to standard error and, if requested, as JSON or a CI report.
 public record FailureReport(Failure failure) {
 
-    /// @param model as named on the command line, when it was named
+    /// Prints the failure in the requested format.
+    ///
+    /// @param model the model named on the command line, if any
     public void tell(Format format, Optional<String> model, Console console) {
         print(console);
         if (format == Format.JSON) {

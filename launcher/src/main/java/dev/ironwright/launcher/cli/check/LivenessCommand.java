@@ -41,8 +41,8 @@ public final class LivenessCommand implements Command {
                         Options.value(
                                 "--at",
                                 "FILE.itf.json[:N]",
-                                "instead of checking, shows the progress of each state of a",
-                                "trace (or of state N) along the liveness proof chains"),
+                                "instead of checking, shows which link of each proof chain",
+                                "holds in each state of a trace (or in state N)"),
                         Options.format(),
                         Options.trace(),
                         OutputFile.forceOption());

@@ -26,6 +26,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// An error that ends a command, with its exit code and a message for the user.
@@ -156,9 +157,8 @@ public final class Failure extends RuntimeException {
         var message = Optional.ofNullable(thrown.getMessage()).orElse("no details available");
         return switch (thrown) {
             case UncheckedIOException io
-                    when io.getCause() instanceof IOException cause
-                            && message.equals(cause.toString()) ->
-                    message(cause);
+                    when io.getCause() != null && message.equals(io.getCause().toString()) ->
+                    message(Objects.requireNonNull(io.getCause()));
             case FileSystemException file when file.getReason() != null -> message;
             case NoSuchFileException _ -> message + ": no such file or folder";
             case AccessDeniedException _ -> message + ": permission denied";

@@ -144,7 +144,7 @@ public final class Options {
                 "--trace",
                 "FILE.itf.json",
                 "writes the counterexample in the Informal Trace Format;",
-                "- writes it to standard output");
+                "--trace - writes it to standard output");
     }
 
     public static PositionalParamSpec parameter(

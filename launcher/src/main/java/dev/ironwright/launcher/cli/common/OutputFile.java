@@ -35,7 +35,9 @@ public record OutputFile(Path path, String option, boolean force) {
         return of(option, name, "", options);
     }
 
-    /// @param text what will be written, where that is known
+    /// Validates the output file that an option names.
+    ///
+    /// @param text the content to be written, if it is known
     public static OutputFile of(String option, String name, String text, ParsedOptions options) {
         var path = Path.of(name);
         var folder = path.toAbsolutePath().getParent();

@@ -44,7 +44,7 @@ final class CodecRoundTrip {
             var message = accessor.invoke(packet);
             return seen.add(message) ? lostMessage(message) : Optional.empty();
         } catch (ReflectiveOperationException e) {
-            return Optional.of("cannot read a sent packet: " + e);
+            return Optional.of("cannot read a sent packet: " + e.getMessage());
         }
     }
 

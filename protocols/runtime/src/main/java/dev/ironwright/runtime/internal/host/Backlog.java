@@ -2,11 +2,11 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.internal.io.Outbox;
 
-/// Bounds the messages queued for one peer.
+/// Bounds the queue of messages for one peer.
 ///
-/// After an overflow only the oldest messages and the newest one are kept, until the oldest are
-/// acknowledged. The peer thus always makes progress, and sees few messages after the gap. Each of
-/// those may make it request a repair, such as a whole snapshot.
+/// When the queue overflows, it keeps the oldest messages and the newest one, and drops the
+/// rest. Only one message follows the dropped ones, because each message received out of
+/// sequence can make the peer request a snapshot.
 public final class Backlog {
 
     private static final long NONE = Long.MAX_VALUE;
