@@ -184,7 +184,7 @@ class DisabledReasonTest {
                         "node0 Open[]: there is no Knock to receive",
                         "node0 Read[]: there is no Letter to receive",
                         "node1 Open[] node0→node1 Knock[]: does not open",
-                        "node1 Read[]: there is a Letter, but another packet comes before it"),
+                        "node1 Read[]: a Letter is in flight, but another packet is ahead of it"),
                 reasons);
     }
 }

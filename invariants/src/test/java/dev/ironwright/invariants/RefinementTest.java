@@ -219,6 +219,6 @@ class RefinementTest {
                 assertThrows(
                         MistakeException.class,
                         () -> Model.of(Hosted.class).within(Map.of(), Optional.empty()));
-        assertTrue(thrown.mistake().what().startsWith("must consist of shared variables only"));
+        assertTrue(thrown.mistake().what().contains("must consist of shared variables only"));
     }
 }

@@ -235,7 +235,7 @@ class SymmetryRefusalTest {
             var thrown =
                     org.junit.jupiter.api.Assertions.assertThrows(
                             IllegalArgumentException.class, () -> setup.symmetric(values));
-            assertTrue(thrown.getMessage().startsWith("symmetric values"));
+            assertTrue(thrown.getMessage().startsWith("the symmetric value"));
         }
     }
 }
