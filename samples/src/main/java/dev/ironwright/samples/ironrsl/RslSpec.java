@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 
 /// The specification of IronRSL: a single state machine that executes batches of requests.
-///
 /// A request may execute more than once unless `rememberedClients` enables deduplication.
 public final class RslSpec implements Specification<RslSpec.Bounds> {
 
