@@ -69,7 +69,7 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
         require(
                 !partial || options.containsKey("--token"),
                 "restoring individual servers needs --token. Choose a new text for each restore,"
-                    + " and use it on every machine");
+                        + " and use it on every machine");
         return options.getOrDefault("--token", UUID.randomUUID().toString());
     }
 
