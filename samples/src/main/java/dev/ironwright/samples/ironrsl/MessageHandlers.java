@@ -202,7 +202,7 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             int sender = in.source().index();
             var next = self.hearingHeartbeat(sender, in.message(), clock, parameters);
-            if (self.misses(in.message())
+            if (self.misses(in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
                     && parameters.asksForState(sender, c.replicas().size(), clock)) {
                 var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
                 return to(next).send(

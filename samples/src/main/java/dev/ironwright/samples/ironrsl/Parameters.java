@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 /// @param rememberedClients the number of clients whose requests are deduplicated; with 0, as
 ///   in IronFleet, a request may execute twice
 /// @param restsWhenIdle whether the view timeout is suspended while no request is pending
+/// @param catchesUpWithVotes whether `catchesUp` also applies if only some votes were missed
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -42,7 +43,8 @@ public record Parameters(
         @Default("false") @Running("true") boolean catchesUp,
         @Default("1") @Running("30") @Range(min = 1) @Tuning int catchUpPause,
         @Default("0") @Running("100000") @Range(min = 0) int rememberedClients,
-        @Default("false") @Running("true") boolean restsWhenIdle) {
+        @Default("false") @Running("true") boolean restsWhenIdle,
+        @Default("false") @Running(value = "true", before = "false") boolean catchesUpWithVotes) {
 
     public Parameters {
         if (maxIntegerVal <= maxLogLength) {

@@ -74,14 +74,16 @@ public record Replica(
                 .with(acceptor.hearingCheckpoint(sender, heartbeat.opnCkpt()));
     }
 
-    /// Returns true if it needs a state transfer: its next slot is truncated and it has no
-    /// votes for it.
-    boolean misses(Heartbeat heartbeat) {
+    /// Returns true if it needs a state transfer: its next slot is truncated and it has fewer
+    /// than the given number of votes for it.
+    boolean misses(Heartbeat heartbeat, int votes) {
         long next = executor.opsComplete();
         return next < heartbeat.opnCkpt()
                 && next < acceptor.logTruncationPoint()
                 && executor.nextOpToExecute().isEmpty()
-                && learner.tuple(next).isEmpty();
+                && learner.tuple(next)
+                        .filter(tuple -> tuple.received2bMessageSenders().size() >= votes)
+                        .isEmpty();
     }
 
     /// A batch was executed: its slot and its requests need no more attention.
