@@ -2,7 +2,6 @@ package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.loader.internal.source.DocComment;
-import dev.ironwright.protocols.loader.internal.source.PackageFiles;
 import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 import dev.ironwright.protocols.model.Model;
 

@@ -84,7 +84,7 @@ public record ProtocolClass(Class<?> type) {
         boolean possible =
                 entry().isEmpty()
                         && failure.what().contains("overflow")
-                        && loaded.sources().parsed().stream()
+                        && loaded.sources().parsedFiles().stream()
                                 .anyMatch(
                                         file -> !file.packageName().equals(type.getPackageName()));
         return possible ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();

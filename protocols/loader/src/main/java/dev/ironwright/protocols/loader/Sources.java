@@ -33,7 +33,7 @@ public final class Sources {
 
     private Map<String, DeclaredType> byName() {
         var byName = new LinkedHashMap<String, DeclaredType>();
-        parsed().forEach(file -> file.types().forEach(type -> byName.put(type.name(), type)));
+        parsedFiles().forEach(file -> file.types().forEach(type -> byName.put(type.name(), type)));
         return byName;
     }
 
@@ -43,7 +43,7 @@ public final class Sources {
     }
 
     /// For internal use; this member is not public API.
-    public List<ParsedFile> parsed() {
+    public List<ParsedFile> parsedFiles() {
         return parsed.get();
     }
 

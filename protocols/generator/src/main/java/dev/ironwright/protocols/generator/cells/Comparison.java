@@ -122,7 +122,7 @@ public final class Comparison {
 
     /// What an action does not read must make no difference to it.
     private <M extends Message> void compareWithNoise(
-            Cell cell, ReadInbox<?, M> reading, ActionOutcome expected) {
+            Cell cell, ReadInbox<?, M> reading, Answer expected) {
         var type = typeOf(cell).message().orElseThrow();
         @SuppressWarnings("unchecked")
         var inbox = (Inbox<M>) cell.read().orElseThrow();
@@ -158,31 +158,30 @@ public final class Comparison {
     }
 
     /// What the model answers, in generated values.
-    private ActionOutcome answer(HostId host, Outcome<?> outcome, List<?> state) {
+    private Answer answer(HostId host, Outcome<?> outcome, List<?> state) {
         return switch (outcome) {
-            case Outcome.Skip<?>(var reason) -> new ActionOutcome.Skipped(reason);
-            case Outcome.Stay<?>() ->
-                    new ActionOutcome.Moves(List.of(new ActionOutcome.Move(state, List.of())));
-            case Outcome.Move<?> move -> new ActionOutcome.Moves(List.of(move(host, move)));
+            case Outcome.Skip<?>(var reason) -> new Answer.Skipped(reason);
+            case Outcome.Stay<?>() -> new Answer.Moves(List.of(new Answer.Move(state, List.of())));
+            case Outcome.Move<?> move -> new Answer.Moves(List.of(move(host, move)));
             case Outcome.OneOf<?>(var moves) ->
-                    new ActionOutcome.Moves(moves.stream().map(move -> move(host, move)).toList());
+                    new Answer.Moves(moves.stream().map(move -> move(host, move)).toList());
         };
     }
 
-    private ActionOutcome.Move move(HostId host, Outcome.Move<?> move) {
+    private Answer.Move move(HostId host, Outcome.Move<?> move) {
         var packets = new ArrayList<>();
         for (var send : move.sent()) {
             sent.add(send.message());
             packets.add(mirror.present(new Packet<>(host, send.to(), send.message())));
         }
-        return new ActionOutcome.Move(runner.values(move.next()), packets);
+        return new Answer.Move(runner.values(move.next()), packets);
     }
 
-    private void note(String where, ActionOutcome expected, ActionOutcome got) {
+    private void note(String where, Answer expected, Answer got) {
         if (!same(expected, got)) {
             differs(where, expected.toString(), got.toString());
         }
-        if (got instanceof ActionOutcome.Moves(var moves)) {
+        if (got instanceof Answer.Moves(var moves)) {
             for (var move : moves) {
                 wire.lost(move.sent()).ifPresent(lost -> differs(where, "the same message", lost));
             }
@@ -196,18 +195,18 @@ public final class Comparison {
         }
     }
 
-    private boolean same(ActionOutcome expected, ActionOutcome got) {
-        if (expected instanceof ActionOutcome.Moves(var wanted)
-                && got instanceof ActionOutcome.Moves(var found)) {
+    private boolean same(Answer expected, Answer got) {
+        if (expected instanceof Answer.Moves(var wanted)
+                && got instanceof Answer.Moves(var found)) {
             return wanted.size() == found.size() && sameMoves(wanted, found);
         }
         // No move at all means that the action is not enabled.
-        var none = expected instanceof ActionOutcome.Moves(var moves) && moves.isEmpty();
-        return none ? got instanceof ActionOutcome.Skipped : expected.equals(got);
+        var none = expected instanceof Answer.Moves(var moves) && moves.isEmpty();
+        return none ? got instanceof Answer.Skipped : expected.equals(got);
     }
 
     /// The same moves; in which order they can be chosen says nothing.
-    private boolean sameMoves(List<ActionOutcome.Move> wanted, List<ActionOutcome.Move> found) {
+    private boolean sameMoves(List<Answer.Move> wanted, List<Answer.Move> found) {
         var left = new ArrayList<>(found);
         for (var move : wanted) {
             var match = left.stream().filter(each -> sameMove(move, each)).findFirst();
@@ -219,7 +218,7 @@ public final class Comparison {
         return true;
     }
 
-    private boolean sameMove(ActionOutcome.Move wanted, ActionOutcome.Move found) {
+    private boolean sameMove(Answer.Move wanted, Answer.Move found) {
         return wanted.state().equals(found.state())
                 && (wanted.sent().equals(found.sent())
                         || !instance.setup().network().ordered()

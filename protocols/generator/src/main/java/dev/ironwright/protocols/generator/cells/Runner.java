@@ -37,7 +37,7 @@ final class Runner {
     /// What the generated code does in this cell.
     ///
     /// @param read what it reads beside the state, in generated values
-    ActionOutcome run(Cell cell, Optional<Object> read) {
+    Answer run(Cell cell, Optional<Object> read) {
         var host = cell.host().orElseThrow();
         var state = values(cell.state());
         var action = cell.action().getClass().getSimpleName();
@@ -61,7 +61,7 @@ final class Runner {
     }
 
     /// What the host is when it starts.
-    ActionOutcome start(HostId host, Class<?> state) {
+    Answer start(HostId host, Class<?> state) {
         var hosts = hostClass(state, instance.indexOf(host));
         var method = hosts.start();
         return together(
@@ -75,7 +75,7 @@ final class Runner {
                                 arguments.add(given.get(type));
                             }
                             var made = invoke(method, null, arguments);
-                            return made instanceof ActionOutcome thrown
+                            return made instanceof Answer thrown
                                     ? thrown
                                     : moved(hosts.state(made), given);
                         }));
@@ -154,23 +154,23 @@ final class Runner {
         try {
             return method.invoke(host, arguments.toArray());
         } catch (InvocationTargetException e) {
-            return new ActionOutcome.Threw(String.valueOf(e.getTargetException()));
+            return new Answer.Threw(String.valueOf(e.getTargetException()));
         } catch (IllegalAccessException | IllegalArgumentException e) {
-            return new ActionOutcome.Threw(e + " by " + method);
+            return new Answer.Threw(e + " by " + method);
         }
     }
 
-    private static ActionOutcome answer(Object step, List<?> state, Map<Class<?>, Object> given) {
-        if (step instanceof ActionOutcome thrown) {
+    private static Answer answer(Object step, List<?> state, Map<Class<?>, Object> given) {
+        if (step instanceof Answer thrown) {
             return thrown;
         }
         return step.getClass().getSimpleName().equals("Skipped")
-                ? new ActionOutcome.Skipped(
+                ? new Answer.Skipped(
                         (String) Records.get(step.getClass().getRecordComponents()[0], step))
                 : moved(state, given);
     }
 
-    private static ActionOutcome moved(List<?> state, Map<Class<?>, Object> given) {
+    private static Answer moved(List<?> state, Map<Class<?>, Object> given) {
         var outbox =
                 given.values().stream()
                         .filter(each -> each.getClass().getSimpleName().endsWith("Outbox"))
@@ -178,24 +178,24 @@ final class Runner {
                         .orElseThrow();
         try {
             var sent = (List<?>) outbox.getClass().getMethod("drain").invoke(outbox);
-            return new ActionOutcome.Moves(List.of(new ActionOutcome.Move(state, sent)));
+            return new Answer.Moves(List.of(new Answer.Move(state, sent)));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot read the packets in the generated Outbox", e);
         }
     }
 
     /// The answers of all ways to choose as one.
-    private static ActionOutcome together(List<ActionOutcome> answers) {
+    private static Answer together(List<Answer> answers) {
         if (answers.size() == 1) {
             return answers.getFirst();
         }
-        var moves = new ArrayList<ActionOutcome.Move>();
+        var moves = new ArrayList<Answer.Move>();
         for (var answer : answers) {
-            if (!(answer instanceof ActionOutcome.Moves some)) {
+            if (!(answer instanceof Answer.Moves some)) {
                 return answer;
             }
             moves.addAll(some.moves());
         }
-        return new ActionOutcome.Moves(moves);
+        return new Answer.Moves(moves);
     }
 }

@@ -39,7 +39,7 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
                 warnings.add(code.warning(sources));
             }
         }
-        for (var file : sources.parsed()) {
+        for (var file : sources.parsedFiles()) {
             if (file.problem().isPresent()) {
                 warnings.add(file.problem().get());
             } else {

@@ -28,7 +28,7 @@ public final class SourceReader {
 
     /// Supplies the contents of a file.
     @FunctionalInterface
-    interface ByteSource {
+    public interface ByteSource {
         byte[] read() throws IOException;
     }
 
@@ -43,7 +43,7 @@ public final class SourceReader {
         return read(name, () -> Files.readAllBytes(file));
     }
 
-    static SourceFile read(String name, ByteSource file) {
+    public static SourceFile read(String name, ByteSource file) {
         try {
             return new SourceFile(name, TextFile.decode(file.read()));
         } catch (NoSuchFileException e) {
@@ -110,7 +110,7 @@ public final class SourceReader {
     }
 
     /// @param name of a file, without its folder
-    static boolean isVariant(String name) {
+    public static boolean isVariant(String name) {
         return isShown(name) && name.endsWith(".variant");
     }
 
@@ -120,7 +120,7 @@ public final class SourceReader {
     }
 
     /// @param name of a file, without its folder
-    static boolean isSource(String name) {
+    public static boolean isSource(String name) {
         var small = name.toLowerCase(Locale.ROOT);
         return isShown(name) && small.endsWith(".java") && !small.endsWith("-info.java");
     }
@@ -136,7 +136,7 @@ public final class SourceReader {
     }
 
     /// The files in a folder that are wanted, sorted.
-    static List<Path> inside(Path folder, Predicate<Path> wanted) {
+    public static List<Path> inside(Path folder, Predicate<Path> wanted) {
         try (var files = Files.list(folder)) {
             return files.filter(wanted).sorted().toList();
         } catch (IOException e) {

@@ -1,9 +1,8 @@
-package dev.ironwright.protocols.loader.internal.source;
+package dev.ironwright.protocols.loader;
 
 import com.google.common.collect.ImmutableListMultimap;
 
-import dev.ironwright.protocols.loader.LoadException;
-import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,7 @@ import java.util.zip.ZipEntry;
 
 /// A class path entry, either a folder or a jar, from which text resources can be listed and
 /// read.
-sealed interface ResourceRoot {
+sealed interface TextPlace {
 
     /// The names of the files in a folder, sorted; none when there is no such folder.
     ///
@@ -28,14 +27,14 @@ sealed interface ResourceRoot {
 
     /// What lies where a class of the running program came from. A jar stays open: much is read from
     /// it in a row, and nobody changes it.
-    static ResourceRoot of(Path place) {
+    static TextPlace of(Path place) {
         return Files.isDirectory(place)
                 ? new Folder(place)
                 : OpenJar.ALL.computeIfAbsent(place, OpenJar::of);
     }
 
     /// A class folder on the class path.
-    record Folder(Path root) implements ResourceRoot {
+    record Folder(Path root) implements TextPlace {
 
         @Override
         public List<String> names(String folder) {
@@ -57,8 +56,7 @@ sealed interface ResourceRoot {
     /// when a reading thread is interrupted.
     ///
     /// @param names the file names in each folder
-    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names)
-            implements ResourceRoot {
+    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names) implements TextPlace {
 
         private static final ConcurrentMap<Path, OpenJar> ALL = new ConcurrentHashMap<>();
 

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// The outcome of an action, in a form that allows comparing the model with generated code.
-sealed interface ActionOutcome {
+sealed interface Answer {
 
-    record Skipped(String reason) implements ActionOutcome {
+    record Skipped(String reason) implements Answer {
 
         @Override
         public String toString() {
@@ -15,7 +15,7 @@ sealed interface ActionOutcome {
     }
 
     /// The alternative transitions of an enabled action.
-    record Moves(List<Move> moves) implements ActionOutcome {
+    record Moves(List<Move> moves) implements Answer {
 
         @Override
         public String toString() {
@@ -24,7 +24,7 @@ sealed interface ActionOutcome {
     }
 
     /// An exception thrown by the generated method.
-    record Threw(String what) implements ActionOutcome {
+    record Threw(String what) implements Answer {
 
         @Override
         public String toString() {

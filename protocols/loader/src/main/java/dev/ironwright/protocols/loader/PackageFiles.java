@@ -1,6 +1,7 @@
-package dev.ironwright.protocols.loader.internal.source;
+package dev.ironwright.protocols.loader;
 
-import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,19 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads the source, variant and scenario files packaged with a class in its folder or jar.
-public record PackageFiles(Class<?> type) {
+record PackageFiles(Class<?> type) {
 
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^import (?:static )?((?:[a-z]\\w*\\.)+)");
 
     /// The class's own Java file.
-    public Optional<SourceFile> main() {
+    Optional<SourceFile> main() {
         return inside(ownFile()::equals).findFirst();
     }
 
     /// The Java files that the class is made of, its own first: those of its package, and those of
     /// the packages in the same place that they import from.
-    public List<SourceFile> sources() {
+    List<SourceFile> sources() {
         return place().stream()
                 .flatMap(place -> closure(place).stream())
                 .sorted(Comparator.comparing(file -> !file.name().equals(ownFile())))
@@ -33,12 +34,12 @@ public record PackageFiles(Class<?> type) {
     }
 
     /// The files of the variants of the package's protocol.
-    public List<SourceFile> variants() {
+    List<SourceFile> variants() {
         return inside(SourceReader::isVariant).toList();
     }
 
     /// The files of the scenarios of the package's protocol.
-    public List<SourceFile> scenarios() {
+    List<SourceFile> scenarios() {
         return inside(name -> name.endsWith(".scenario")).toList();
     }
 
@@ -47,11 +48,11 @@ public record PackageFiles(Class<?> type) {
     }
 
     private static Stream<SourceFile> read(
-            ResourceRoot place, String folder, Predicate<String> wanted) {
+            TextPlace place, String folder, Predicate<String> wanted) {
         return place.names(folder).stream().filter(wanted).map(name -> place.read(folder, name));
     }
 
-    private List<SourceFile> closure(ResourceRoot place) {
+    private List<SourceFile> closure(TextPlace place) {
         var files = new ArrayList<SourceFile>();
         var seen = new HashSet<String>();
         var todo = new ArrayDeque<>(List.of(home()));
@@ -84,7 +85,7 @@ public record PackageFiles(Class<?> type) {
         return type.getPackageName().replace('.', '/');
     }
 
-    private Optional<ResourceRoot> place() {
-        return ClassPath.placeOf(type).map(ResourceRoot::of);
+    private Optional<TextPlace> place() {
+        return ClassPath.placeOf(type).map(TextPlace::of);
     }
 }

@@ -1,20 +1,21 @@
-package dev.ironwright.protocols.loader.internal.source;
+package dev.ironwright.protocols.loader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
 
 import org.junit.jupiter.api.Test;
 import org.pcollections.PCollection;
 
 import java.util.List;
 
-final class ResourceRootTest {
+final class TextPlaceTest {
 
     @Test
     void aJarIsReadAgainAfterAThreadWasInterruptedThatReadsFromIt() {
-        var jar = ResourceRoot.of(ClassPath.placeOf(PCollection.class).orElseThrow());
+        var jar = TextPlace.of(ClassPath.placeOf(PCollection.class).orElseThrow());
         assertTrue(jar.names("META-INF").contains("MANIFEST.MF"));
         Thread.currentThread().interrupt();
         var before = jar.read("META-INF", "MANIFEST.MF");
@@ -27,10 +28,9 @@ final class ResourceRootTest {
     void aFolderThatIsNotThereHasNoFiles() {
         assertEquals(
                 List.of(),
-                ResourceRoot.of(ClassPath.placeOf(PCollection.class).orElseThrow())
-                        .names("no/such"));
+                TextPlace.of(ClassPath.placeOf(PCollection.class).orElseThrow()).names("no/such"));
         assertEquals(
                 List.of(),
-                ResourceRoot.of(ClassPath.placeOf(Protocol.class).orElseThrow()).names("no/such"));
+                TextPlace.of(ClassPath.placeOf(Protocol.class).orElseThrow()).names("no/such"));
     }
 }
