@@ -109,7 +109,7 @@ public final class SourceReader {
         return isVariant(nameOf(file)) && !Files.isDirectory(file);
     }
 
-    /// Classifies a file by its simple name.
+    /// Returns whether a file name, without its folder, is that of a variant.
     public static boolean isVariant(String name) {
         return isShown(name) && name.endsWith(".variant");
     }
@@ -119,7 +119,7 @@ public final class SourceReader {
         return isSource(nameOf(file)) && !Files.isDirectory(file);
     }
 
-    /// Classifies a file by its simple name.
+    /// Returns whether a file name, without its folder, is that of a Java class.
     public static boolean isSource(String name) {
         var small = name.toLowerCase(Locale.ROOT);
         return isShown(name) && small.endsWith(".java") && !small.endsWith("-info.java");
