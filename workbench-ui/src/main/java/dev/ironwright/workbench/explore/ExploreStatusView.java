@@ -66,11 +66,11 @@ final class ExploreStatusView extends VBox {
         if (old.getValue()) {
             var line =
                     line(Feather.EDIT_3, "The model or its bounds have changed.", "standing-told");
-            var anew = Buttons.link("Restart", begin);
-            anew.setId("explore-anew");
+            var restart = Buttons.link("Restart", begin);
+            restart.setId("explore-anew");
             var again = Buttons.link("Replay my steps", replay);
             again.setId("explore-replay");
-            line.getChildren().addAll(again, anew);
+            line.getChildren().addAll(again, restart);
             lines.add(line);
         }
         model.explorations().left().ifPresent(left -> lines.add(kept(left)));
