@@ -8,8 +8,20 @@ public enum Optimizations {
     /// Every step and every claim is evaluated in every state. Use it to confirm a verdict.
     OFF,
 
-    /// All thresholds are at their minimum, so that small models exercise the optimized paths.
-    EAGER;
+    /// All thresholds are at their minimum, so that small models exercise the optimized paths. Steps
+    /// are not evaluated directly.
+    EAGER,
+    /// Like `ON`, but never evaluates steps directly, for callers that read [Report#cells].
+    TABLES,
+    /// Like `EAGER`, and evaluates steps directly wherever that is possible.
+    DIRECT,
+    /// Like `EAGER`, and keeps switching between the tables and direct evaluation.
+    SWITCHING;
+
+    /// Returns true if the thresholds are at their minimum.
+    public boolean isEager() {
+        return this == EAGER || this == DIRECT || this == SWITCHING;
+    }
 
     /// Returns true if cached results and shortcuts may be used.
     public boolean enabled() {
@@ -19,9 +31,9 @@ public enum Optimizations {
     /// Returns the size at which an optimization starts in this mode.
     public int threshold(int normal, int minimum) {
         return switch (this) {
-            case ON -> normal;
+            case ON, TABLES -> normal;
             case OFF -> Integer.MAX_VALUE;
-            case EAGER -> minimum;
+            case EAGER, DIRECT, SWITCHING -> minimum;
         };
     }
 }

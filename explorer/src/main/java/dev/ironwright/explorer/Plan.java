@@ -231,6 +231,12 @@ public record Plan(
         return with(new Reductions(symmetry(), partialOrder(), many(), mode));
     }
 
+    /// Returns a plan that caches every step, so that reading [Report#cells] does not have to
+    /// repeat the search.
+    public Plan withAllCells() {
+        return optimizations() == Optimizations.ON ? withOptimizations(Optimizations.TABLES) : this;
+    }
+
     public Plan withStorage(Storage other) {
         return new Plan(workers, limits, deadlock, reductions, other, order);
     }

@@ -46,7 +46,14 @@ public final class Agreement {
 
     /// As [#on], and also with all optimizations disabled and with all thresholds at their minimum.
     static Findings inEveryMode(Instance instance, Plan plan) {
-        return on(instance, plan, List.of(Optimizations.OFF, Optimizations.EAGER));
+        return on(
+                instance,
+                plan,
+                List.of(
+                        Optimizations.OFF,
+                        Optimizations.EAGER,
+                        Optimizations.DIRECT,
+                        Optimizations.SWITCHING));
     }
 
     private static Findings on(Instance instance, Plan plan, List<Optimizations> modes) {
@@ -85,7 +92,7 @@ public final class Agreement {
                         check(
                                 instance,
                                 keepGoing.withWorkers(1).withOptimizations(Optimizations.OFF)));
-        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER)) {
+        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.SWITCHING)) {
             assertEquals(
                     expected,
                     violations(check(instance, keepGoing.withOptimizations(mode))),

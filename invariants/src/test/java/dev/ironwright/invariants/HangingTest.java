@@ -8,10 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Mistake;
 
 import org.junit.jupiter.api.AfterAll;
@@ -95,6 +109,15 @@ class HangingTest {
         assertEquals(Step.Count.class.getName(), mistake.site().type());
         assertTrue(mistake.usualCause().contains("loop"));
         assertTrue(HANGING.stream().allMatch(Thread::isDaemon));
+    }
+
+    @Test
+    void aStepThatHangsInDirectEvaluationIsNamed() {
+        var mistake =
+                hanging(
+                        Failures.report(
+                                Step.class, IMPATIENT.withOptimizations(Optimizations.DIRECT)));
+        assertEquals(Optional.of("Count(twice=true)"), mistake.site().action());
     }
 
     static final class ThrowsBefore implements Protocol<None> {

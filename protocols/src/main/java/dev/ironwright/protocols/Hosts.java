@@ -31,14 +31,14 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
     ///
     /// @throws IllegalArgumentException if the host is not in this role
     public H state(HostId host) {
-        return all.stream()
-                .filter(at -> at.id().equals(host))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "the host %s is not in this role; use one of %s"
-                                        .formatted(host, all.stream().map(At::id).toList())))
-                .state();
+        for (var at : all) {
+            if (at.id().equals(host)) {
+                return at.state();
+            }
+        }
+        throw new IllegalArgumentException(
+                "the host %s is not in this role; use one of %s"
+                        .formatted(host, all.stream().map(At::id).toList()));
     }
 
     public int size() {

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.ObservedList;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.util.Iterator;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public record Packets<M extends Message>(List<Packet<M>> all) implements Iterable<Packet<M>> {
 
     public Packets {
-        all = List.copyOf(all);
+        all = all instanceof ObservedList ? all : List.copyOf(all);
     }
 
     @Override

@@ -101,6 +101,30 @@ public final class StateEquivalence extends Equivalence<Object> {
         return hasDistinguished;
     }
 
+    /// Returns true if instances of a record are equivalent exactly if their components are.
+    public boolean comparesComponents(Class<?> record) {
+        return GeneratedMembers.areUnchanged(record)
+                && constants.computeIfAbsent(record, this::constantsOf).stream()
+                        .noneMatch(constant ->
+                                record.isInstance(ValueOrder.read(constant, null))
+                                        && isObserved(constant, Aspect.IDENTITY));
+    }
+
+    /// Returns true if the model can observe nothing about a set or map except its contents.
+    ///
+    /// @param field the field that holds it, or null if another container does
+    public boolean comparesContents(Object container, @Nullable Field field) {
+        var elements = Objects.requireNonNull(elements(container));
+        if (comparator(container) != null && isObserved(field, Aspect.COMPARATOR)) {
+            return false;
+        }
+        boolean sorted = container instanceof SortedSet<?> || container instanceof SortedMap<?, ?>;
+        return elements.size() < 2
+                || sorted && ValueOrder.isSorted(elements)
+                || !hasOwnOrder(container, elements)
+                || !isObserved(field, Aspect.ORDER);
+    }
+
     /// Compares two equal values that are held by the given field.
     private boolean same(@Nullable Object a, @Nullable Object b, @Nullable Field field) {
         if (a == b || a == null || b == null) {

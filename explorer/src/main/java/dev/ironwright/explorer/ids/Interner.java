@@ -6,25 +6,23 @@ import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Assigns consecutive ids to distinct values, and gives each id a 64-bit hash (its *word*)
 /// that contributes to state fingerprints.
 ///
-/// Writers must hold the lock on the transition tables. Reading the hash of an existing id
-/// needs no lock.
+/// Writers must hold the lock on the transition tables. Lookups need no lock.
 public final class Interner {
 
-    private final Map<Object, Integer> ids = new HashMap<>();
-    private final List<Object> values = new ArrayList<>();
+    private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
+    private final GrowingArray<Object> values = new GrowingArray<>();
     private final Set<Long> taken = new HashSet<>();
-    private final Map<Integer, Long> moved = new HashMap<>();
+    private final Map<Integer, Long> moved = new ConcurrentHashMap<>();
     private final Equivalence<Object> equivalence;
     private final String slot;
     private final long salt;
@@ -69,8 +67,23 @@ public final class Interner {
         return id;
     }
 
+    /// Returns the id of a value, or [PairMap#ABSENT] if it has none yet.
+    public int find(@Nullable Object value) {
+        return ids.getOrDefault(equivalence.wrap(value), PairMap.ABSENT);
+    }
+
     private long wordOf(Object value) {
-        return StableHash.mix(salt ^ StableHash.of(value));
+        return wordOfHash(StableHash.of(value));
+    }
+
+    /// Returns the word of a value with this [StableHash], unless that hash collides.
+    public long wordOfHash(long hash) {
+        return StableHash.mix(salt ^ hash);
+    }
+
+    /// Returns true if different values have had the same hash.
+    public boolean hasCollisions() {
+        return !moved.isEmpty();
     }
 
     /// Resolves hash collisions, which would otherwise merge distinct states.
@@ -90,7 +103,7 @@ public final class Interner {
 
     /// Every value, by id.
     public List<Object> values() {
-        return List.copyOf(values);
+        return values.toList();
     }
 
     public long word(int id) {

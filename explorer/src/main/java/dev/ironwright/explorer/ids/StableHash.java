@@ -30,7 +30,12 @@ import java.util.regex.Pattern;
 /// SplitMix64 finaliser (Steele, Lea and Flood, OOPSLA 2014).
 public final class StableHash {
 
-    private static final ClassValue<Shape> SHAPES =
+    static final long NULL = 0x6E756C6CL;
+    static final long EMPTY_LIST = 7;
+    static final long EMPTY_SET = 11;
+    static final long EMPTY_MAP = 13;
+
+    static final ClassValue<Shape> SHAPES =
             new ClassValue<>() {
                 @Override
                 protected Shape computeValue(Class<?> type) {
@@ -39,7 +44,7 @@ public final class StableHash {
             };
 
     /// Classes whose `hashCode` is another for every value.
-    private static final Set<Class<?>> EXACT =
+    static final Set<Class<?>> EXACT =
             Set.of(
                     Integer.class,
                     Short.class,
@@ -54,7 +59,7 @@ public final class StableHash {
     private StableHash() {}
 
     /// The hashing strategy for the instances of a class.
-    private sealed interface Shape {
+    sealed interface Shape {
 
         record OfRecord(long name, ImmutableList<RecordComponent> components) implements Shape {}
 
@@ -211,7 +216,7 @@ public final class StableHash {
     /// The hash of a value in which some parts are hashed by these names.
     public static long of(@Nullable Object value, Names names) {
         if (value == null) {
-            return 0x6E756C6CL;
+            return NULL;
         }
         if (value instanceof Record || value instanceof Enum<?>) {
             long named = names.of(value);
@@ -286,7 +291,7 @@ public final class StableHash {
         return number instanceof Double d ? Double.doubleToLongBits(d) : (long) number;
     }
 
-    private static long text(String text) {
+    static long text(String text) {
         long hash = text.length();
         for (int i = 0; i < text.length(); i++) {
             hash = sequence(hash, text.charAt(i));
@@ -295,7 +300,7 @@ public final class StableHash {
     }
 
     private static long ordered(Collection<?> values, Names names) {
-        long hash = 7;
+        long hash = EMPTY_LIST;
         for (var value : values) {
             hash = sequence(hash, of(value, names));
         }
@@ -303,7 +308,7 @@ public final class StableHash {
     }
 
     private static long unordered(Collection<?> values, Names names) {
-        long hash = 11;
+        long hash = EMPTY_SET;
         for (var value : values) {
             hash += mix(of(value, names));
         }
@@ -311,7 +316,7 @@ public final class StableHash {
     }
 
     private static long map(Map<?, ?> values, Names names) {
-        long hash = 13;
+        long hash = EMPTY_MAP;
         for (var entry : values.entrySet()) {
             hash += sequence(of(entry.getKey(), names), of(entry.getValue(), names));
         }

@@ -3,6 +3,7 @@ package dev.ironwright.explorer.rows;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.GrowingArray;
 import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.ids.StableHash;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Interns the contents of the network channel from one host to another. Id 0 is the empty
 /// channel.
@@ -37,14 +38,16 @@ public final class Channel {
     private final HostId destination;
     private final Network network;
     private final Interner messages;
-    private final List<Packet<?>> packets = new ArrayList<>();
-    private final Map<ImmutableIntArray, Integer> ids = new HashMap<>();
-    private final List<ImmutableIntArray> contents = new ArrayList<>();
+    private final GrowingArray<Sent> packets = new GrowingArray<>();
+    private final PacketNumbers numbers;
+    private final Map<Content, Integer> ids = new HashMap<>();
+    private final GrowingArray<ImmutableIntArray> contents = new GrowingArray<>();
     private final Map<ImmutableIntArray, Integer> bundleIds = new HashMap<>();
     private final List<ImmutableIntArray> bundles = new ArrayList<>();
     private final PairMap after = new PairMap();
-    private final RowMap rows = new RowMap();
-    private final List<RowMap> clocked;
+    private final PairMap taken = new PairMap();
+    private final RowMap[] rows;
+    private final RowMap[] packetRows;
     private final RowMap disturbed = new RowMap();
     private final Predicate<Message> received;
     private final Set<Class<?>> kinds = new HashSet<>();
@@ -52,13 +55,36 @@ public final class Channel {
     private final Runnable newKind;
     private volatile int[] receivable = new int[16];
     private volatile int[] lengths = new int[16];
+    private volatile int[][] deliverable = new int[16][];
+    private final ContentMasks masks = new ContentMasks();
+
+    private final GrowingArray<int[]> bundleNumbers = new GrowingArray<>();
+    private volatile long[] everSentBits = {};
     private final long salt;
     private volatile long[] words = new long[16];
 
     /// The configuration shared by all network channels of a model.
     ///
     /// @param ticks the number of possible clock values
-    record Setting(List<HostId> hosts, Network network, int ticks, StateEquivalence equivalence) {}
+    record Setting(
+            List<HostId> hosts,
+            Network network,
+            int ticks,
+            StateEquivalence equivalence,
+            PacketNumbers numbers) {}
+
+    /// A packet that was sent on this channel.
+    ///
+    /// @param hash the [StableHash] of its message
+    private record Sent(PacketNumbers.Entry numbered, long hash) {}
+
+    /// A map key that is hashed by its word, because lists of small ids often collide.
+    private record Content(ImmutableIntArray messages, long word) {
+        @Override
+        public int hashCode() {
+            return Long.hashCode(word);
+        }
+    }
 
     /// @param received tests whether some action of the destination can receive a message
     /// @param newKind called when a message type is first sent on this channel
@@ -74,8 +100,10 @@ public final class Channel {
         this.to = to;
         this.network = setting.network;
         this.received = received;
+        numbers = setting.numbers;
         this.newKind = newKind;
-        clocked = IntStream.range(0, setting.ticks).mapToObj(_ -> new RowMap()).toList();
+        rows = Stream.generate(RowMap::new).limit(setting.ticks + 1L).toArray(RowMap[]::new);
+        packetRows = Stream.generate(RowMap::new).limit(rows.length).toArray(RowMap[]::new);
         source = setting.hosts.get(from);
         destination = setting.hosts.get(to);
         var name = source + "→" + destination;
@@ -101,17 +129,19 @@ public final class Channel {
 
     /// The packets of a content: sorted by first occurrence, or in the order sent.
     public List<Packet<?>> packets(int content) {
-        return contents.get(content).stream().<Packet<?>>mapToObj(packets::get).toList();
+        return contents.get(content).stream().<Packet<?>>mapToObj(this::packet).toList();
     }
 
     /// Returns the delivery rows, keyed by receiver state and channel content.
-    public RowMap rows() {
-        return rows;
+    ///
+    /// @param tick the clock value that the actions read, or -1
+    public RowMap rows(int tick) {
+        return rows[tick + 1];
     }
 
-    /// Returns the delivery rows of the actions that read this clock value.
-    public RowMap rows(int tick) {
-        return clocked.get(tick);
+    /// Like [#rows], keyed by receiver state and message.
+    public RowMap packetRows(int tick) {
+        return packetRows[tick + 1];
     }
 
     /// Returns the drop and duplication rows, keyed by channel content and environment.
@@ -136,18 +166,28 @@ public final class Channel {
 
     /// Every packet that was ever sent here, by message id.
     public List<Packet<?>> everSent() {
-        return List.copyOf(packets);
+        return packets.toList().stream().<Packet<?>>map(it -> it.numbered.packet()).toList();
     }
 
     /// The packet of a message id.
     public Packet<?> packet(int message) {
-        return packets.get(message);
+        return packets.get(message).numbered.packet();
+    }
+
+    /// Returns the [StableHash] of a message.
+    public long hash(int message) {
+        return packets.get(message).hash;
     }
 
     public int message(Message message) {
         int id = messages.id(message);
         if (id == packets.size()) {
-            packets.add(new Packet<>(source, destination, message));
+            var packet = new Packet<>(source, destination, message);
+            packets.add(
+                    new Sent(
+                            numbers.add(this, id, packet, received.test(message)),
+                            StableHash.of(message)));
+            addToEverSent(number(id));
             if (kinds.add(message.getClass())) {
                 newKind.run();
             }
@@ -163,7 +203,52 @@ public final class Channel {
             return known;
         }
         bundles.add(bundle);
-        return bundles.size() - 1;
+        var numbered = new int[bundle.length()];
+        Arrays.setAll(numbered, i -> number(bundle.get(i)));
+        Arrays.sort(numbered);
+        return bundleNumbers.add(withoutRepeats(numbered));
+    }
+
+    /// Returns the number of a message's packet among those of all channels.
+    int number(int message) {
+        return packets.get(message).numbered.number();
+    }
+
+    /// Returns the distinct numbers of a bundle's packets.
+    int[] numbersOfBundle(int bundle) {
+        return bundleNumbers.get(bundle);
+    }
+
+    /// Returns the number of a bundle's packet, or -1 if it has several.
+    public int onlyPacket(int bundle) {
+        var all = numbersOfBundle(bundle);
+        return all.length == 1 ? all[0] : -1;
+    }
+
+    /// Returns the packets with a bit that were ever sent here, as pairs of a word's index and a mask.
+    long[] everSentBits() {
+        return everSentBits;
+    }
+
+    private void addToEverSent(int number) {
+        if (number < PacketNumbers.BITS) {
+            var known = everSentBits;
+            boolean sameWord = known.length > 0 && known[known.length - 2] == number >>> 6;
+            var more = Arrays.copyOf(known, sameWord ? known.length : known.length + 2);
+            more[more.length - 2] = number / Long.SIZE;
+            more[more.length - 1] |= 1L << number;
+            everSentBits = more;
+        }
+    }
+
+    /// Returns the term that a message adds to the hash of an unordered content.
+    long term(int message) {
+        return StableHash.mix(messages.word(message));
+    }
+
+    /// Returns the word of an unordered content that is not empty, from the sum of its terms.
+    long wordOfTerms(long sum) {
+        return StableHash.mix(salt + sum);
     }
 
     /// Returns the cached content after sending a bundle, or [PairMap#ABSENT].
@@ -178,8 +263,10 @@ public final class Channel {
         if (known != PairMap.ABSENT) {
             return known;
         }
-        var grown = IntStream.concat(contents.get(content).stream(), bundles.get(bundle).stream());
-        int id = content(ImmutableIntArray.copyOf(normalize(grown)));
+        var before = contents.get(content);
+        var sent = bundles.get(bundle);
+        var grown = ImmutableIntArray.builder(before.length() + sent.length());
+        int id = content(normalize(grown.addAll(before).addAll(sent).build().toArray()));
         after.put(content, bundle, id);
         return id;
     }
@@ -194,11 +281,46 @@ public final class Channel {
         return word;
     }
 
-    private IntStream normalize(IntStream grown) {
-        if (network.ordered()) {
-            return grown;
+    /// Converts messages in send order to a content. Overwrites the array.
+    private ImmutableIntArray normalize(int[] sent) {
+        if (!network.ordered()) {
+            Arrays.sort(sent);
         }
-        return network.consumes() ? grown.sorted() : grown.sorted().distinct();
+        return ImmutableIntArray.copyOf(network.consumes() ? sent : withoutRepeats(sent));
+    }
+
+    /// Removes adjacent duplicates. Overwrites the array.
+    private static int[] withoutRepeats(int[] sorted) {
+        int length = 0;
+        for (int message : sorted) {
+            if (length == 0 || sorted[length - 1] != message) {
+                sorted[length++] = message;
+            }
+        }
+        return Arrays.copyOf(sorted, length);
+    }
+
+    /// Returns the cached content after a deliverable message is received, or [PairMap#ABSENT].
+    public int afterTaking(int content, int message) {
+        return taken.get(content, network.ordered() ? 0 : message);
+    }
+
+    /// Computes and caches the content after a deliverable message is received. The caller must
+    /// hold the lock on the tables.
+    public int computeAfterTaking(int content, int message) {
+        int id = without(content, contents.get(content).indexOf(message));
+        taken.put(content, network.ordered() ? 0 : message, id);
+        return id;
+    }
+
+    /// Returns the distinct messages of a content that can be delivered next, in transition
+    /// order. The array must not be modified.
+    public int[] deliverable(int content) {
+        return deliverable[content];
+    }
+
+    ContentMasks masks() {
+        return masks;
     }
 
     /// Returns the content with the packet at this index removed.
@@ -230,11 +352,13 @@ public final class Channel {
 
     /// The content that holds these packets.
     public int contentOf(List<Message> sent) {
-        return content(ImmutableIntArray.copyOf(normalize(sent.stream().mapToInt(this::message))));
+        return content(normalize(sent.stream().mapToInt(this::message).toArray()));
     }
 
-    private int content(ImmutableIntArray content) {
-        var known = ids.get(content);
+    /// Returns the id of a normalized content. The caller must hold the lock on the tables.
+    int content(ImmutableIntArray content) {
+        var key = new Content(content, wordOf(content));
+        var known = ids.get(key);
         if (known != null) {
             return known;
         }
@@ -243,17 +367,40 @@ public final class Channel {
             words = Arrays.copyOf(words, 2 * id);
             receivable = Arrays.copyOf(receivable, 2 * id);
             lengths = Arrays.copyOf(lengths, 2 * id);
+            deliverable = Arrays.copyOf(deliverable, 2 * id);
         }
-        words[id] = wordOf(content);
+        words[id] = key.word;
+
+        masks.reserve(id);
+        for (int i = 0; i < content.length(); i++) {
+            masks.add(id, number(content.get(i)));
+        }
         lengths[id] = content.length();
         contents.add(content);
         if (network.consumes() && content.length() > 1) {
             recordCopies(content);
         }
-        ids.put(content, id);
-        int decides = whatMatters(content, id);
+        ids.put(key, id);
+        var next = deliverableOf(content);
+        deliverable[id] = next;
+        boolean whole = network.consumes() || next.length == content.length();
+        int decides = whole ? id : content(ImmutableIntArray.copyOf(next));
         receivable[id] = decides;
         return id;
+    }
+
+    private int[] deliverableOf(ImmutableIntArray content) {
+        if (network.ordered()) {
+            return content.subArray(0, Math.min(1, content.length())).toArray();
+        }
+        var next = withoutRepeats(content.toArray());
+        int length = 0;
+        for (int message : next) {
+            if (packets.get(message).numbered.receivable()) {
+                next[length++] = message;
+            }
+        }
+        return Arrays.copyOf(next, length);
     }
 
     private void recordCopies(ImmutableIntArray content) {
@@ -272,16 +419,6 @@ public final class Channel {
         return repeatedKinds.stream().anyMatch(type::isAssignableFrom);
     }
 
-    private int whatMatters(ImmutableIntArray content, int id) {
-        if (network.consumes()) {
-            return id;
-        }
-        var taken =
-                ImmutableIntArray.copyOf(
-                        content.stream().filter(m -> received.test(packet(m).message())));
-        return taken.length() == content.length() ? id : content(taken);
-    }
-
     /// Returns the part of a content that affects delivery. On a duplicating network, this
     /// excludes packets that no action of the destination can receive.
     public int whatMatters(int content) {
@@ -290,18 +427,15 @@ public final class Channel {
 
     /// The empty content adds nothing to a fingerprint, so a channel may appear at any time.
     private long wordOf(ImmutableIntArray content) {
-        if (content.isEmpty()) {
-            return 0;
-        }
-        long word = salt;
+        long hash = network.ordered() ? salt : 0;
         for (int i = 0; i < content.length(); i++) {
-            long each = messages.word(content.get(i));
-            word =
+            int message = content.get(i);
+            hash =
                     network.ordered()
-                            ? StableHash.sequence(word, each)
-                            : word + StableHash.mix(each);
+                            ? StableHash.sequence(hash, messages.word(message))
+                            : hash + term(message);
         }
-        return StableHash.mix(word);
+        return content.isEmpty() ? 0 : network.ordered() ? StableHash.mix(hash) : wordOfTerms(hash);
     }
 
     public long word(int content) {
@@ -317,7 +451,7 @@ public final class Channel {
     /// Returns the content that consists of exactly one bundle. The caller must hold the lock
     /// on the tables.
     public int contentOfBundle(int bundle) {
-        return content(ImmutableIntArray.copyOf(normalize(bundles.get(bundle).stream())));
+        return content(normalize(bundles.get(bundle).toArray()));
     }
 
     /// The messages that were ever sent here.

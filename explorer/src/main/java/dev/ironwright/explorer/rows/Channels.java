@@ -24,7 +24,8 @@ public final class Channels {
         boolean test(int host, Message message);
     }
 
-    public Channels(Instance instance, int firstSlot, Receives receives) {
+    /// @param fewBits whether only a few packets get a bit in a [PacketSet], for tests
+    public Channels(Instance instance, int firstSlot, boolean fewBits, Receives receives) {
         var setup = instance.setup();
         int ticks = setup.faults().clocks().map(clocks -> clocks.last() + 1).orElse(0);
         setting =
@@ -32,10 +33,15 @@ public final class Channels {
                         instance.hosts(),
                         setup.network(),
                         ticks,
-                        StateEquivalence.of(instance.model()));
+                        StateEquivalence.of(instance.model()),
+                        new PacketNumbers(instance.hosts().size(), fewBits));
         this.firstSlot = firstSlot;
         this.receives = receives;
         between = new Channel[instance.hosts().size()][instance.hosts().size()];
+    }
+
+    public PacketNumbers numbers() {
+        return setting.numbers();
     }
 
     public Channel[] all() {

@@ -34,12 +34,19 @@ public final class Row {
     /// The next id of the environment, or -1.
     public static final int ENVIRONMENT = 3;
 
+    /// The number of the only packet that is sent, or -1.
+    private static final int PACKET = 4;
+
     /// How many bundles are sent; their channels' slots and their ids follow in pairs.
-    public static final int SENDS = 4;
+    public static final int SENDS = 5;
 
     public final int id;
     public final int host;
     public final int channel;
+
+    /// The message that every transition removes from the channel, if the row applies to any
+    /// content with this message; otherwise -1.
+    public final int consumed;
 
     /// The slot of the other host that takes part, or of the shared variables.
     public final int other;
@@ -77,6 +84,7 @@ public final class Row {
         this.id = id;
         host = from.host;
         channel = from.channel;
+        consumed = from.consumed;
         other = from.other;
         inbox = from.inbox;
         again = from.again;
@@ -97,6 +105,7 @@ public final class Row {
         id = whole.id;
         host = whole.host;
         channel = whole.channel;
+        consumed = whole.consumed;
         other = whole.other;
         inbox = whole.inbox;
         again = whole.again;
@@ -156,7 +165,12 @@ public final class Row {
     /// True when a transition changes other slots than those that were read: channels that are sent
     /// to, and ghost variables.
     boolean changesMore(int transition) {
-        return code[start[transition] + SENDS] > 0 || observed;
+        return code[start[transition] + SENDS] > 0 || observed || consumed >= 0;
+    }
+
+    /// See [Moves#onlyPacket].
+    int onlyPacket(int transition) {
+        return observed ? -1 : code[start[transition] + PACKET];
     }
 
     /// Returns a bundle that contains only this row.
@@ -237,12 +251,18 @@ public final class Row {
     /// The value ids that a transition writes to the state vector; -1 leaves a slot unchanged.
     ///
     /// @param sends pairs of a channel slot and the id of the messages sent on it
+    /// @param packet the number of the only packet that is sent, or -1
     public record Target(
-            int host, int channel, int shared, int environment, ImmutableIntArray sends) {
+            int host,
+            int channel,
+            int shared,
+            int environment,
+            ImmutableIntArray sends,
+            int packet) {
 
         /// Returns the target of an environment step.
         public static Target of(int host, int channel, int environment) {
-            return new Target(host, channel, -1, environment, ImmutableIntArray.of());
+            return new Target(host, channel, -1, environment, ImmutableIntArray.of(), -1);
         }
     }
 
@@ -251,6 +271,7 @@ public final class Row {
         private final int host;
         private final int channel;
         private final int other;
+        private int consumed = -1;
         private boolean inbox;
         private boolean observed;
         private boolean again;
@@ -290,6 +311,12 @@ public final class Row {
             return this;
         }
 
+        /// Declares that every transition removes this message from the channel.
+        public Builder consuming(int message) {
+            consumed = message;
+            return this;
+        }
+
         public void add(Target target, long change, Event event) {
             if (count == start.length) {
                 start = Arrays.copyOf(start, 2 * count);
@@ -304,6 +331,7 @@ public final class Row {
             push(target.channel);
             push(target.shared);
             push(target.environment);
+            push(target.packet);
             push(target.sends.length() / 2);
             target.sends.forEach(this::push);
         }

@@ -5,6 +5,8 @@ import dev.ironwright.explorer.environment.Environments;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Looks up the cached transitions of one component of a state, such as a host with one
 /// incoming channel. Declares which elements of the state vector form the cache key.
@@ -15,6 +17,8 @@ public final class RowSource {
     private final int host;
     private final int sender;
     private final int partner;
+    private final @Nullable StepInput input;
+    private final @Nullable Predicate<int[]> guard;
 
     /// Returns the transition-table row for a state, or null if no action applies.
     @FunctionalInterface
@@ -23,30 +27,54 @@ public final class RowSource {
     }
 
     public RowSource(int[] slots, Finder finder) {
-        this(slots, finder, -1, -1, -1);
-    }
-
-    private RowSource(int[] slots, Finder finder, int host, int sender, int partner) {
         this.slots = slots;
         this.finder = finder;
+        host = -1;
+        sender = -1;
+        partner = -1;
+        input = null;
+        guard = null;
+    }
+
+    private RowSource(
+            RowSource from, int host, int sender, int partner, @Nullable StepInput input) {
+        this.slots = from.slots;
+        this.finder = from.finder;
+        this.guard = from.guard;
         this.host = host;
         this.sender = sender;
         this.partner = partner;
+        this.input = input;
+    }
+
+    private RowSource(RowSource from, int[] slots, Predicate<int[]> guard) {
+        this.slots = slots;
+        this.guard = guard;
+        finder = from.finder;
+        host = from.host;
+        sender = from.sender;
+        partner = from.partner;
+        input = from.input;
+    }
+
+    /// Returns a copy that describes its actions and their input.
+    public RowSource reading(StepInput read) {
+        return new RowSource(this, host, sender, partner, read);
     }
 
     /// Returns a copy with the given acting host.
     public RowSource by(int acting) {
-        return new RowSource(slots, finder, acting, sender, partner);
+        return new RowSource(this, acting, sender, partner, input);
     }
 
     /// Returns a copy with the given sending host.
     public RowSource from(int sending) {
-        return new RowSource(slots, finder, host, sending, partner);
+        return new RowSource(this, host, sending, partner, input);
     }
 
     /// Returns a copy with the given partner host.
     public RowSource with(int other) {
-        return new RowSource(slots, finder, host, other, other);
+        return new RowSource(this, host, other, other, input);
     }
 
     /// Returns a source that has no row while a crash, a partition or the clock prevents the
@@ -60,17 +88,25 @@ public final class RowSource {
         var more = Arrays.copyOf(slots, slots.length + 1);
         more[slots.length] = slot;
         int from = sender < 0 ? host : sender;
-        Finder admitted =
+        return new RowSource(
+                this,
+                more,
                 state -> {
                     var now = environments.at(state[slot]);
                     return now.acts(host, tick)
-                                    && now.connects(from, host)
-                                    && (partner < 0
-                                            || now.isUp(partner) && now.connects(host, partner))
-                            ? finder.row(state)
-                            : null;
-                };
-        return new RowSource(more, admitted, host, sender, partner);
+                            && now.connects(from, host)
+                            && (partner < 0 || now.isUp(partner) && now.connects(host, partner));
+                });
+    }
+
+    /// Returns false if the environment prevents the steps of this source in a state.
+    public boolean applies(int[] state) {
+        return guard == null || guard.test(state);
+    }
+
+    /// Returns the input of the actions, or null if the transitions are available only as rows.
+    public @Nullable StepInput input() {
+        return input;
     }
 
     /// The host that acts, or -1.
@@ -88,10 +124,15 @@ public final class RowSource {
         return slots[i];
     }
 
+    /// Returns true if the row depends on this slot.
+    public boolean reads(int slot) {
+        return IntStream.of(slots).anyMatch(each -> each == slot);
+    }
+
     /// The row in this state, when there is one.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step of the model fails
     public @Nullable Row row(int[] state) {
-        return finder.row(state);
+        return applies(state) ? finder.row(state) : null;
     }
 }

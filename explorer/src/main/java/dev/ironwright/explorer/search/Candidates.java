@@ -1,7 +1,6 @@
 package dev.ironwright.explorer.search;
 
-import dev.ironwright.explorer.rows.Bundle;
-import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.store.FingerprintBatch;
 
 import java.util.Arrays;
@@ -17,12 +16,12 @@ public final class Candidates {
     private static final int MASK = (1 << ORDINAL_SHIFT) - 1;
 
     private final FingerprintBatch batch;
-    private Bundle[] bundles;
+    private Moves[] bundles;
     private long[] origins;
 
     Candidates(int capacity) {
         batch = new FingerprintBatch(capacity);
-        bundles = new Bundle[capacity];
+        bundles = new Moves[capacity];
         origins = new long[capacity];
     }
 
@@ -55,27 +54,29 @@ public final class Candidates {
         return (long) parent << PARENT_SHIFT | (long) ordinal << ORDINAL_SHIFT;
     }
 
-    public void add(long fingerprint, Bundle bundle, long origin, int move) {
+    public void add(long fingerprint, Moves bundle, long origin, int move) {
         int i = batch.size();
         bundles[i] = bundle;
         origins[i] = origin | move;
         batch.add(fingerprint);
     }
 
-    private int move(int i) {
+    /// Returns the index of the candidate's move in [#moves].
+    public int move(int i) {
         return (int) origins[i] & MASK;
     }
 
-    public Row row(int i) {
-        return bundles[i].rowAt(move(i));
+    public Moves moves(int i) {
+        return bundles[i];
     }
 
     public int parent(int i) {
         return (int) (origins[i] >>> PARENT_SHIFT);
     }
 
-    public int transition(int i) {
-        return bundles[i].transition(move(i));
+    /// Returns the index in the model of the candidate's action, or -1.
+    public int action(int i) {
+        return bundles[i].action(move(i));
     }
 
     /// Returns the index of the candidate's transition among those of its parent.

@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.search;
 
-import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.tables.Tables;
@@ -33,9 +33,9 @@ public final class ExactWorker extends Worker {
     }
 
     @Override
-    protected long successor(int parent, Bundle rows, int move, long word) {
+    protected long successor(int parent, Moves moves, int move, long word) {
         loadParent(parent);
-        tables.apply(parents[parent], rows.rowAt(move), rows.transition(move), next);
+        tables.apply(parents[parent], moves, move, next);
         return next.changes() == 0 ? word : successorKey();
     }
 

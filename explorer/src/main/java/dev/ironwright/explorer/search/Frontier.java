@@ -72,16 +72,23 @@ public final class Frontier {
     public static final class Writer implements StateSink {
 
         private final ChunkLog log;
+        private final int capacity;
         private Chunk chunk;
 
         public Writer(ChunkLog log, PackedLayout layout) {
+            this(log, layout, Chunk.CAPACITY);
+        }
+
+        /// @param capacity the maximum number of states in a chunk
+        public Writer(ChunkLog log, PackedLayout layout, int capacity) {
             this.log = log;
+            this.capacity = capacity;
             chunk = log.begin(layout);
         }
 
         @Override
         public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
-            if (!chunk.add(fingerprint, asleep, state, slotsInUse)) {
+            if (chunk.size() == capacity || !chunk.add(fingerprint, asleep, state, slotsInUse)) {
                 log.seal(chunk);
                 chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, asleep));
                 if (!chunk.add(fingerprint, asleep, state, slotsInUse)) {
@@ -95,6 +102,16 @@ public final class Frontier {
         @Override
         public void reachedFrom(long from, int ordinal) {
             chunk.reached(Predecessor.of(from, ordinal));
+        }
+
+        /// See [ChunkLog#recycle].
+        void recycle(Chunk expanded) {
+            log.recycle(expanded);
+        }
+
+        /// See [Chunk#attach(int[], Object[])].
+        void attach(int[] slots, Object[] values) {
+            chunk.attach(slots, values);
         }
 
         /// Marks the most recently added state as the initial state with the given index.

@@ -5,6 +5,7 @@ import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ public interface Monitor {
 
     /// Indicates that no claim is violated.
     int NONE = -1;
+
+    /// A result of [#rightEvents].
+    @SuppressWarnings("MutablePublicArray") // It is empty.
+    long[] NO_EVENTS = {};
 
     /// Returns true if a new state satisfies every constraint, assuming that its predecessor
     /// does.
@@ -93,9 +98,27 @@ public interface Monitor {
         return NONE;
     }
 
-    /// Returns true if the event is cached as satisfying all step claims in this context.
-    default boolean knownRight(int context, int event) {
+    /// Returns the events that are cached as satisfying all step claims in this context. Event
+    /// `e` has bit `e + 1`. The array must not be modified.
+    default long[] rightEvents(int context) {
+        return NO_EVENTS;
+    }
+
+    /// Returns true if [#direct] is supported.
+    default boolean supportsDirect() {
         return false;
+    }
+
+    /// Returns true if, from now on, states can be in the form of
+    /// [dev.ironwright.explorer.rows.PacketBits].
+    default boolean supportsBits() {
+        return false;
+    }
+
+    /// Returns a monitor of the same claims, for one worker whose states have temporary ids in
+    /// some slots. It shares its goals and counters with this monitor.
+    default Monitor direct(SlotValues values) {
+        throw new IllegalStateException("this monitor requires interned values");
     }
 
     /// Caches that the event satisfies all step claims in this context.

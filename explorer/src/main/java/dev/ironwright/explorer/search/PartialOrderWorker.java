@@ -2,6 +2,7 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.partialorder.TransitionSelector;
 import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -27,6 +28,7 @@ public final class PartialOrderWorker extends Worker {
             Findings findings,
             boolean deadlock) {
         super(tables, monitor, visited, findings, deadlock);
+        useWholeChannels();
         this.chooser = chooser;
         assumeUncheckedParents();
     }
@@ -44,7 +46,8 @@ public final class PartialOrderWorker extends Worker {
     }
 
     @Override
-    protected long successor(int parent, Bundle rows, int move, long fingerprint) {
+    protected long successor(int parent, Moves moves, int move, long fingerprint) {
+        var rows = (Bundle) moves;
         var row = rows.rowAt(move);
         int transition = rows.transition(move);
         return prunes && !chooser.takes(row, transition)

@@ -3,6 +3,8 @@ package dev.ironwright.explorer.search;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
+import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.rows.Bundle;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.RowIndex.Counted;
 import dev.ironwright.explorer.tables.Arrival;
@@ -23,23 +25,26 @@ public final class RowCounts {
     private long[] visits = new long[64];
     private long[] bundleVisits = new long[64];
     private final List<Counted> bundles = new ArrayList<>();
+    private final List<Runnable> flushes = new ArrayList<>();
     private final long[] fresh;
     private final long[] leftOut;
+    private final List<ActionCounts> direct;
     private long stopped;
     private Optional<ImmutableLongArray> evaluatedTuples = Optional.empty();
     private ImmutableLongArray leftOutBefore = ImmutableLongArray.of();
 
     public RowCounts(Tables tables) {
+        direct = ActionCounts.of(tables.instance());
         fresh = new long[tables.instance().model().actions().size()];
         leftOut = new long[tables.instance().model().claims().size()];
     }
 
-    void visit(Row row) {
-        visit(row, 1);
+    /// Counts a use of the row with this id.
+    void visit(int id) {
+        visit(id, 1);
     }
 
-    private void visit(Row row, long times) {
-        int id = row.id();
+    void visit(int id, long times) {
         if (id >= visits.length) {
             visits = Arrays.copyOf(visits, Math.max(2 * visits.length, id + 1));
         }
@@ -48,12 +53,17 @@ public final class RowCounts {
 
     /// Registers rows that share one visit counter.
     Counted newBundle(List<Row> rows) {
-        var bundle = new Counted(bundles.size(), rows);
+        var bundle = new Counted(bundles.size(), new Bundle(rows));
         bundles.add(bundle);
         if (bundle.id() == bundleVisits.length) {
             bundleVisits = Arrays.copyOf(bundleVisits, 2 * bundle.id());
         }
         return bundle;
+    }
+
+    /// Registers a task that adds visits that were counted elsewhere.
+    void onFlush(Runnable task) {
+        flushes.add(task);
     }
 
     void visit(Counted bundle) {
@@ -62,14 +72,20 @@ public final class RowCounts {
 
     /// Adds the bundle counters to the row counters. Must be called before they are read.
     public void flushBundles() {
+        flushes.forEach(Runnable::run);
         for (var bundle : bundles) {
-            bundle.all().forEach(row -> visit(row, bundleVisits[bundle.id()]));
+            bundle.rows().rows().forEach(row -> visit(row.id(), bundleVisits[bundle.id()]));
             bundleVisits[bundle.id()] = 0;
         }
     }
 
-    public void fresh(Row row, int transition) {
-        int action = row.event(transition).action();
+    /// Returns the counters of direct evaluations, for each action of the instance.
+    public List<ActionCounts> direct() {
+        return direct;
+    }
+
+    /// Counts a new state for the action with this index in the model, or -1 for the environment.
+    public void countFresh(int action) {
         if (action >= 0) {
             fresh[action]++;
         }

@@ -1,8 +1,8 @@
 package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.tables.Tables;
@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Looks up the enabled transitions of a bit-packed state.
 ///
@@ -25,20 +27,25 @@ final class RowIndex {
     /// The maximum key width, chosen so that the lookup arrays stay in the CPU cache.
     private static final int MAX_KEY_BITS = 14;
 
-    private final PackedLayout layout;
-    private final int slots;
-    private final RowCounts rowCounts;
-    private final Part[] parts;
-    private final Bundle[] found;
-    private final int[] ordinals;
+    /// The width with which small models also have sources that are too wide.
+    private static final int MIN_KEY_BITS = 4;
 
-    private int count;
-    private int enabled;
+    private final PackedLayout layout;
+    private final RowCounts rowCounts;
+    private final Tables tables;
+    private final int maxKeyBits;
+    private final boolean forBits;
+    private final @Nullable DeliveryMasks deliveries;
+    private final PacketSet inFlight = new PacketSet();
+    private final Part[] parts;
+
+    /// True if some deliveries or inboxes are looked up by the bits of the packets.
+    private final boolean usesMasks;
 
     /// A group of transition-table rows that are looked up with one key extracted from the
     /// packed state.
     private static final class Part {
-        final RowSource[] sources;
+        final RowLookup[] sources;
 
         /// The key bits: a mask for the first word, then those of any other words.
         final int word;
@@ -50,12 +57,13 @@ final class RowIndex {
         /// source.
         final @Nullable Counted[] bundles;
 
-        Part(List<RowSource> sources, List<Word> words, int bits) {
-            this.sources = sources.toArray(RowSource[]::new);
+        /// @param bits the width of the key, or -1 if it is too wide
+        Part(List<RowLookup> sources, List<Word> words, int bits) {
+            this.sources = sources.toArray(RowLookup[]::new);
             word = words.isEmpty() ? 0 : words.getFirst().place;
             mask = words.isEmpty() ? 0 : words.getFirst().mask;
             others = words.stream().skip(1).toArray(Word[]::new);
-            bundles = new Counted[bits > MAX_KEY_BITS ? 0 : 1 << bits];
+            bundles = new Counted[bits < 0 ? 0 : 1 << bits];
         }
 
         int key(Chunk chunk, int index) {
@@ -71,51 +79,99 @@ final class RowIndex {
     /// offset in the key.
     private record Word(int place, long mask, int shift) {}
 
-    RowIndex(Tables tables, PackedLayout layout, RowCounts rowCounts) {
+    /// @param deliveries null if packets cannot be represented as bits
+    /// @param forBits whether states can be in bit form, so that no key may contain a channel
+    RowIndex(
+            Tables tables,
+            RowLookup[] sources,
+            PackedLayout layout,
+            RowCounts rowCounts,
+            @Nullable DeliveryMasks deliveries,
+            boolean forBits) {
+        this.tables = tables;
         this.layout = layout;
         this.rowCounts = rowCounts;
-        slots = tables.slots();
-        var sources = tables.rowSources();
-        found = new Bundle[sources.size()];
-        ordinals = new int[sources.size()];
+        this.deliveries = deliveries;
+        this.forBits = forBits;
+        maxKeyBits = tables.optimizations().isEager() ? MIN_KEY_BITS : MAX_KEY_BITS;
+        var wide = Stream.of(sources).filter(this::isWide).toList();
+        usesMasks =
+                deliveries != null
+                        && wide.stream().anyMatch(it -> it.delivery() != null || it.readsInbox());
         parts = parts(sources);
     }
 
-    /// Returns true if this index is valid for the layout and the current number of slots.
-    boolean supports(PackedLayout other, Tables tables) {
-        return layout.alike(other) && slots == tables.slots();
+    /// Returns true if this index is valid for the layout and the representation of packets.
+    boolean supports(PackedLayout other, @Nullable DeliveryMasks masks) {
+        return layout.alike(other) && Objects.equals(masks, deliveries);
     }
 
-    private Part[] parts(List<RowSource> sources) {
-        var all = new ArrayList<Part>();
-        var together = new ArrayList<RowSource>();
-        var keySlots = new BitSet();
-        int bits = 0;
-        for (var source : sources) {
-            int more = moreBits(source, keySlots);
-            if (bits + more > MAX_KEY_BITS && !together.isEmpty()) {
-                all.add(new Part(together, words(keySlots), bits));
-                together.clear();
-                keySlots.clear();
-                bits = 0;
-                more = moreBits(source, keySlots);
+    /// Must be called before each chunk, whose states may have new packets.
+    ///
+    /// @return true if [#find] accepts states in bit form
+    boolean refresh() {
+        boolean needsIds = !forBits || deliveries == null;
+        if (usesMasks) {
+            Objects.requireNonNull(deliveries).refresh();
+            for (var part : parts) {
+                needsIds |= part.bundles.length == 0 && !part.sources[0].refreshInbox();
             }
-            together.add(source);
-            slots(source).forEach(keySlots::set);
-            bits += more;
         }
-        if (!together.isEmpty()) {
-            all.add(new Part(together, words(keySlots), bits));
+        return !needsIds;
+    }
+
+    /// With masks, all deliveries form one part, which holds only the first of their sources.
+    private Part[] parts(RowLookup[] sources) {
+        var all = new ArrayList<Part>();
+        var together = new ArrayList<RowLookup>();
+        var keySlots = new BitSet();
+        boolean afterDelivery = false;
+        for (var source : sources) {
+            var delivery = usesMasks ? source.delivery() : null;
+            boolean wide = delivery != null || isWide(source);
+            if (wide || bits(keySlots) + moreBits(source, keySlots) > maxKeyBits) {
+                addPart(together, keySlots, all);
+            }
+            if (delivery != null) {
+                Objects.requireNonNull(deliveries).register(delivery);
+            }
+            if (!wide) {
+                together.add(source);
+                slots(source).forEach(keySlots::set);
+            } else if (delivery == null || !afterDelivery) {
+                all.add(new Part(List.of(source), List.of(), -1));
+            }
+            afterDelivery = delivery != null;
         }
+        addPart(together, keySlots, all);
         return all.toArray(Part[]::new);
     }
 
+    /// Adds a part for the sources, if there are any, and clears them and their key slots.
+    private void addPart(List<RowLookup> sources, BitSet keySlots, List<Part> into) {
+        if (!sources.isEmpty()) {
+            into.add(new Part(sources, words(keySlots), bits(keySlots)));
+        }
+        sources.clear();
+        keySlots.clear();
+    }
+
+    private boolean isWide(RowLookup source) {
+        return forBits && (source.delivery() != null || source.readsInbox())
+                || moreBits(source, new BitSet()) > maxKeyBits;
+    }
+
+    private int bits(BitSet keySlots) {
+        return keySlots.stream().map(layout::bits).sum();
+    }
+
     /// Returns the number of key bits that a source needs in addition to the given slots.
-    private int moreBits(RowSource source, BitSet keySlots) {
+    private int moreBits(RowLookup source, BitSet keySlots) {
         return slots(source).filter(slot -> !keySlots.get(slot)).map(layout::bits).sum();
     }
 
-    private static IntStream slots(RowSource source) {
+    private static IntStream slots(RowLookup lookup) {
+        var source = lookup.source();
         return IntStream.range(0, source.slots()).map(source::slot).distinct();
     }
 
@@ -137,75 +193,30 @@ final class RowIndex {
     /// Finds the rows of a packed state that are not empty, in the order of [Tables#rowsOf].
     ///
     /// @param state the same state, unpacked
-    void find(Chunk chunk, int index, int[] state) {
-        count = 0;
-        enabled = 0;
+    void find(Chunk chunk, int index, int[] state, EnabledMoves into) {
+        if (usesMasks) {
+            tables.packetBits().load(state, inFlight);
+        }
         for (var part : parts) {
             if (part.bundles.length == 0) {
-                add(part.sources[0].row(state));
+                findWide(part.sources[0], state, into);
             } else {
-                add(bundle(part, part.key(chunk, index), state));
+                var bundle = bundle(part, part.key(chunk, index), state);
+                rowCounts.visit(bundle);
+                if (bundle.rows.size() > 0) {
+                    into.add(bundle.rows);
+                }
             }
         }
     }
 
-    /// Finds the rows of a state that is not packed.
-    void find(int[] state) {
-        count = 0;
-        enabled = 0;
-        for (var part : parts) {
-            for (var source : part.sources) {
-                add(source.row(state));
-            }
-        }
-    }
-
-    /// Returns the number of bundles found.
-    int count() {
-        return count;
-    }
-
-    Bundle bundle(int i) {
-        return found[i];
-    }
-
-    /// Returns the index of a bundle's first transition among those of the state.
-    int ordinal(int i) {
-        return ordinals[i];
-    }
-
-    /// Returns the total number of transitions found.
-    int enabled() {
-        return enabled;
-    }
-
-    /// True if some transition is not a fault.
-    boolean progresses() {
-        for (int i = 0; i < count; i++) {
-            if (found[i].progresses()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void add(Counted bundle) {
-        rowCounts.visit(bundle);
-        add(bundle.rows);
-    }
-
-    private void add(@Nullable Row row) {
-        if (row != null) {
-            rowCounts.visit(row);
-            add(row.alone());
-        }
-    }
-
-    private void add(Bundle bundle) {
-        if (bundle.size() > 0) {
-            found[count] = bundle;
-            ordinals[count++] = enabled;
-            enabled += bundle.size();
+    private void findWide(RowLookup source, int[] state, EnabledMoves into) {
+        if (usesMasks && source.delivery() != null) {
+            Objects.requireNonNull(deliveries).add(state, inFlight, into);
+        } else if (usesMasks && source.readsInbox()) {
+            source.addForInbox(state, inFlight, into);
+        } else {
+            source.add(state, into);
         }
     }
 
@@ -217,10 +228,7 @@ final class RowIndex {
     private Counted newBundle(Part part, int key, int[] state) {
         var all = new ArrayList<Row>();
         for (var source : part.sources) {
-            var row = source.row(state);
-            if (row != null) {
-                all.add(row);
-            }
+            source.collect(state, all);
         }
         var bundle = rowCounts.newBundle(all);
         part.bundles[key] = bundle;
@@ -229,10 +237,5 @@ final class RowIndex {
 
     /// Transition-table rows that are looked up together, with the id of their shared visit
     /// counter.
-    record Counted(int id, List<Row> all, Bundle rows) {
-
-        Counted(int id, List<Row> all) {
-            this(id, List.copyOf(all), new Bundle(all));
-        }
-    }
+    record Counted(int id, Bundle rows) {}
 }

@@ -2,11 +2,19 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.direct.ActionCounts;
+
+import java.util.List;
 
 /// The coverage and pruning statistics of a search, summed over all workers.
 public interface SearchTotals {
 
     Coverage coverage();
+
+    /// Returns the counters of the actions that were evaluated without the transition tables.
+    default List<ActionCounts> direct() {
+        return List.of();
+    }
 
     /// Returns the number of states that are blocked only by the clock bound.
     long stopped();

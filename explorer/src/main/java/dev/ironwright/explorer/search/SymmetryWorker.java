@@ -1,6 +1,6 @@
 package dev.ironwright.explorer.search;
 
-import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.CanonicalStates;
@@ -63,8 +63,8 @@ public final class SymmetryWorker extends Worker {
     }
 
     @Override
-    protected long successor(int parent, Bundle rows, int move, long word) {
-        tables.apply(parents[parent], rows.rowAt(move), rows.transition(move), next);
+    protected long successor(int parent, Moves moves, int move, long word) {
+        tables.apply(parents[parent], moves, move, next);
         return next.changes() == 0 ? word : classes.key(next.state(), tables);
     }
 

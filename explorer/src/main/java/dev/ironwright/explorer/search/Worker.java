@@ -1,8 +1,11 @@
 package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
+import dev.ironwright.explorer.direct.DirectPolicy;
+import dev.ironwright.explorer.direct.DirectValues;
 import dev.ironwright.explorer.rows.Bundle;
-import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.rows.Moves;
+import dev.ironwright.explorer.rows.PacketBits;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -32,22 +35,20 @@ public class Worker {
 
     private static final int PARENT_IDS = 1 << 22;
 
-    /// The minimum chunk size that justifies building a [RowIndex].
-    private static final int MIN_INDEXED_CHUNK = 64;
-
-    private static final PackedLayout UNPACKED = new PackedLayout(new int[0]);
-
     final Tables tables;
-    private final Monitor monitor;
+    private final Monitor tableMonitor;
     private final VisitedSet visited;
     private final Findings findings;
     private final SleepSets commuting;
-    private @Nullable RowIndex index;
-    private @Nullable RowIndex plain;
+    private final PacketBits bits;
+    private final EnabledMoves enabled = new EnabledMoves();
+    private TableSuccessors cached;
+    private Successors successors;
+    private Monitor monitor;
     final int[][] parents;
     protected final long[] numbers;
     private int parentCount;
-    protected final Arrival next;
+    protected Arrival next;
     protected final Candidates candidates = new Candidates(2 * BATCH);
 
     /// Receives new states. Must be set before the first expansion.
@@ -56,6 +57,8 @@ public class Worker {
 
     /// True if this monitor has already checked every state that is expanded.
     private boolean parentsChecked = true;
+
+    private boolean mayHaveBits;
 
     private final RowCounts rowCounts;
     private final AtomicLong generated = new AtomicLong();
@@ -77,12 +80,55 @@ public class Worker {
         this.findings = findings;
         this.deadlock = deadlock;
         commuting = new SleepSets(tables);
+        bits = tables.packetBits();
         watchesSteps = monitor.watchesSteps();
         commutes = commuting.possible() && !monitor.constrains();
         parents = new int[Math.clamp(PARENT_IDS / tables.width(), 1, PARENTS)][tables.width()];
         numbers = new long[parents.length];
         next = new Arrival(tables.width());
         rowCounts = new RowCounts(tables);
+        tableMonitor = monitor;
+        cached = new TableSuccessors(tables, rowCounts, true);
+        successors = cached;
+    }
+
+    /// Looks up deliveries by channel content, which gives the rows of [Tables#rowsOf].
+    final void useWholeChannels() {
+        cached = new TableSuccessors(tables, rowCounts, false);
+        successors = cached;
+    }
+
+    /// Returns true if the network and the packets so far allow states in bit form.
+    public final boolean supportsBits() {
+        return cached.hasPacketBits();
+    }
+
+    /// Stores states in the form of [PacketBits] from now on, while
+    /// that is possible. All workers must be paused, and must all be switched.
+    public final void allowBits() {
+        int width = Math.max(tables.width(), bits.width());
+        Arrays.setAll(parents, _ -> new int[width]);
+        next = new Arrival(width);
+        mayHaveBits = true;
+        cached.allowBits();
+    }
+
+    /// Returns the number of slots in use, in either form of a state.
+    private int slots() {
+        return mayHaveBits ? Math.max(tables.slots(), bits.slots()) : tables.slots();
+    }
+
+    /// Sets the slots whose values are not interned. The worker must be paused.
+    public final void evaluateDirectly(int[] slots, DirectPolicy policy) {
+        assumeUncheckedParents();
+        if (slots.length == 0) {
+            successors = cached;
+            monitor = tableMonitor;
+        } else {
+            var values = new DirectValues(tables, policy, slots);
+            successors = new DirectSuccessors(tables, policy, values, cached, rowCounts.direct());
+            monitor = tableMonitor.direct(values);
+        }
     }
 
     /// Expands chunks until the level is exhausted or the search is stopped.
@@ -91,9 +137,10 @@ public class Worker {
     /// @return a layout for the next level
     public PackedLayout expand(
             Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
-        out = writer;
+        out = successors.sink(writer);
         for (var chunk = level.get(); chunk != null; chunk = level.get()) {
             expand(chunk);
+            writer.recycle(chunk);
             if (!proceed.getAsBoolean()) {
                 break;
             }
@@ -106,18 +153,18 @@ public class Worker {
     /// @param state its vector; trailing zero slots may be omitted
     public void expand(int[] state, long fingerprint, long number, StateSink into) {
         out = into;
-        var found = plainIndex();
         int parent = parentCount++;
         System.arraycopy(state, 0, parents[parent], 0, state.length);
         Arrays.fill(parents[parent], state.length, parents[parent].length, 0);
         numbers[parent] = number;
+        enabled.clear();
         try {
-            found.find(parents[parent]);
-            generateSuccessors(found, parent, fingerprint, 0);
+            cached.find(parents[parent], enabled);
+            generateSuccessors(parent, fingerprint, 0);
         } catch (MistakeException e) {
             failed(e, parent, -1);
         }
-        generated.setPlain(generated.getPlain() + found.enabled());
+        generated.setPlain(generated.getPlain() + enabled.transitions());
         flush();
         expanded.addAndGet(1);
     }
@@ -129,26 +176,10 @@ public class Worker {
 
     /// Expands all states of a chunk.
     public final void expand(Chunk chunk) {
-        var known = index;
-        boolean packed =
-                chunk.size() >= tables.optimizations().threshold(MIN_INDEXED_CHUNK, 1)
-                        || known != null && known.supports(chunk.layout(), tables);
-        var found = packed ? indexFor(chunk.layout()) : plainIndex();
+        successors.begin(chunk);
+        int slots = slots();
         for (int i = 0; i < chunk.size(); i++) {
-            int parent = parentCount++;
-            chunk.get(i, parents[parent], tables.slots());
-            numbers[parent] = chunk.numberOf(i);
-            try {
-                if (packed) {
-                    found.find(chunk, i, parents[parent]);
-                } else {
-                    found.find(parents[parent]);
-                }
-                generateSuccessors(found, parent, chunk.fingerprint(i), chunk.asleep(i));
-            } catch (MistakeException e) {
-                failed(e, parent, -1);
-            }
-            generated.setPlain(generated.getPlain() + found.enabled());
+            expand(chunk, i, slots);
             if (parentCount == parents.length || candidates.count() >= BATCH) {
                 flush();
             }
@@ -157,41 +188,41 @@ public class Worker {
         expanded.addAndGet(chunk.size());
     }
 
-    private RowIndex indexFor(PackedLayout layout) {
-        var known = index;
-        if (known == null || !known.supports(layout, tables)) {
-            known = new RowIndex(tables, layout, rowCounts);
-            index = known;
+    private void expand(Chunk chunk, int index, int slots) {
+        int parent = parentCount++;
+        chunk.get(index, parents[parent], slots);
+        numbers[parent] = chunk.numberOf(index);
+        enabled.clear();
+        try {
+            if (successors.find(chunk, index, parents[parent], enabled)) {
+                generateSuccessors(parent, chunk.fingerprint(index), chunk.asleep(index));
+            }
+        } catch (MistakeException e) {
+            failed(e, parent, -1);
         }
-        return known;
+        generated.setPlain(generated.getPlain() + enabled.transitions());
     }
 
-    /// Returns the index for unpacked states.
-    private RowIndex plainIndex() {
-        var known = plain;
-        if (known == null || !known.supports(UNPACKED, tables)) {
-            known = new RowIndex(tables, UNPACKED, rowCounts);
-            plain = known;
-        }
-        return known;
-    }
-
-    private void generateSuccessors(RowIndex found, int parent, long fingerprint, long asleep) {
+    private void generateSuccessors(int parent, long fingerprint, long asleep) {
         var state = parents[parent];
         beforeExpansion(state);
         long own = currentKey(parent, fingerprint);
-        int context = watchesSteps ? monitor.stepContext(state) : Monitor.NONE;
-        boolean atRest = watchesSteps && monitor.rightAtRest(context, state);
-        for (int i = 0; i < found.count(); i++) {
-            var bundle = found.bundle(i);
-            int ordinal = found.ordinal(i);
-            if (watchesSteps) {
-                checkSteps(parent, context, atRest, bundle, ordinal);
+        if (watchesSteps) {
+            next.fixPredecessor(true);
+            try {
+                checkSteps(parent);
+            } finally {
+                next.fixPredecessor(false);
             }
-            collect(parent, bundle, ordinal, own, asleep);
         }
-        if (deadlock && !found.progresses() && !monitor.isFinal(state)) {
-            if (tables.waitsForClocks(state)) {
+        int ordinal = 0;
+        for (int i = 0; i < enabled.count(); i++) {
+            var moves = enabled.get(i);
+            collect(parent, moves, ordinal, own, asleep);
+            ordinal += moves.size();
+        }
+        if (deadlock && !enabled.progresses() && !monitor.isFinal(state)) {
+            if (tables.hasEnvironment() && tables.waitsForClocks(successors.interned(state))) {
                 rowCounts.countClockBlocked();
             } else {
                 findings.deadlock(numbers[parent]);
@@ -208,7 +239,7 @@ public class Worker {
     protected void beforeExpansion(int[] state) {}
 
     /// Adds the successors of a bundle's moves to the candidates.
-    private void collect(int parent, Bundle rows, int ordinal, long fingerprint, long asleep) {
+    private void collect(int parent, Moves rows, int ordinal, long fingerprint, long asleep) {
         int moves = rows.moves();
         candidates.reserve(moves);
         long origin = Candidates.origin(parent, ordinal);
@@ -224,45 +255,62 @@ public class Worker {
 
     /// Returns the successor's fingerprint, or the parent's if the move changes nothing or is
     /// pruned.
-    protected long successor(int parent, Bundle rows, int move, long fingerprint) {
-        long found = fingerprint + rows.change(move);
-        return rows.isOpen(move)
-                ? found
-                        + tables.changeBeyond(
-                                parents[parent], rows.rowAt(move), rows.transition(move))
-                : found;
+    protected long successor(int parent, Moves moves, int move, long fingerprint) {
+        long found = fingerprint + moves.change(move);
+        if (!moves.isOpen(move)) {
+            return found;
+        }
+        int packet = moves.onlyPacket(move);
+        if (packet >= 0 && bits.isBits(parents[parent])) {
+            return found + bits.changeBySending(parents[parent], packet);
+        }
+        var rows = (Bundle) moves;
+        return found
+                + tables.changeBeyond(parents[parent], rows.rowAt(move), rows.transition(move));
     }
 
-    private void checkSteps(int parent, int context, boolean atRest, Bundle rows, int ordinal) {
-        for (int r = 0; r < rows.rows(); r++) {
-            int first = ordinal + rows.ordinal(r);
-            if (atRest) {
-                checkChangingSteps(parent, context, rows.row(r), first);
+    private void checkSteps(int parent) {
+        int context = monitor.stepContext(parents[parent]);
+        boolean atRest = monitor.rightAtRest(context, parents[parent]);
+        var right =
+                atRest && context != Monitor.NONE
+                        ? monitor.rightEvents(context)
+                        : Monitor.NO_EVENTS;
+        int ordinal = 0;
+        for (int i = 0; i < enabled.count(); i++) {
+            var moves = enabled.get(i);
+            if (!atRest && moves instanceof Bundle bundle) {
+                checkAllSteps(parent, bundle, ordinal);
             } else {
-                checkSteps(parent, rows.row(r), first);
-            }
-        }
-    }
-
-    private void checkSteps(int parent, Row row, int ordinal) {
-        for (int t = 0; t < row.size(); t++) {
-            tables.apply(parents[parent], row, t, next);
-            var _ = checkStep(parent, ordinal + t, false);
-        }
-    }
-
-    /// Like [#checkSteps], but skips stuttering steps and those cached as valid in this
-    /// context.
-    private void checkChangingSteps(int parent, int context, Row row, int ordinal) {
-        for (int i = 0; i < row.moving(); i++) {
-            int t = row.moving(i);
-            int event = row.event(t).id();
-            if (context == Monitor.NONE || !monitor.knownRight(context, event)) {
-                tables.apply(parents[parent], row, t, next);
-                if (checkStep(parent, ordinal + t, true) && context != Monitor.NONE) {
-                    monitor.right(context, event);
+                for (int move = 0; move < moves.moves(); move++) {
+                    int bit = moves.event(move) + 1;
+                    if (bit == 0
+                            || bit >>> 6 >= right.length
+                            || (right[bit >>> 6] >>> bit & 1) == 0) {
+                        checkMove(parent, context, atRest, moves, move, ordinal);
+                    }
                 }
             }
+            ordinal += moves.size();
+        }
+    }
+
+    private void checkAllSteps(int parent, Bundle bundle, int first) {
+        int ordinal = first;
+        for (var row : bundle.rows()) {
+            for (int t = 0; t < row.size(); t++) {
+                tables.apply(parents[parent], row, t, next);
+                var _ = checkStep(parent, ordinal++, false);
+            }
+        }
+    }
+
+    private void checkMove(
+            int parent, int context, boolean atRest, Moves moves, int move, int first) {
+        tables.apply(parents[parent], moves, move, next);
+        boolean right = checkStep(parent, first + moves.ordinalAt(move), atRest);
+        if (right && context != Monitor.NONE && moves.event(move) >= 0) {
+            monitor.right(context, moves.event(move));
         }
     }
 
@@ -295,6 +343,7 @@ public class Worker {
                 }
             }
             candidates.clear();
+            successors.release();
             parentCount = 0;
         }
         generated.setRelease(generated.getPlain());
@@ -310,15 +359,14 @@ public class Worker {
 
     private void accept(int candidate) {
         int parent = candidates.parent(candidate);
-        int transition = candidates.transition(candidate);
-        var row = candidates.row(candidate);
-        tables.apply(parents[parent], row, transition, next);
+        tables.apply(
+                parents[parent], candidates.moves(candidate), candidates.move(candidate), next);
         if (!monitor.admits(next)) {
             checkPrunedState(candidate);
             return;
         }
         distinct.setRelease(distinct.getPlain() + 1);
-        rowCounts.fresh(row, transition);
+        rowCounts.countFresh(candidates.action(candidate));
         checkInvariants(store(candidate));
     }
 
@@ -342,20 +390,22 @@ public class Worker {
 
     /// Stores the new state and returns its number.
     protected long store(int candidate) {
-        return add(candidate, sleepSet(candidates.row(candidate)), next.state());
+        return add(candidate, sleepSet(candidate), next.state());
     }
 
     /// Adds the new state, or its representative, to the next level.
     final long add(int candidate, long asleep, int[] state) {
         long fingerprint = candidates.batch().fingerprint(candidate);
-        long number = out.add(fingerprint, asleep, state, tables.slots());
+        long number = out.add(fingerprint, asleep, state, slots());
         out.reachedFrom(numbers[candidates.parent(candidate)], candidates.ordinal(candidate));
         return number;
     }
 
-    /// Returns the sleep set of the new state, which a transition of this row produced.
-    protected final long sleepSet(Row row) {
-        return commutes ? commuting.asleep(row, next) : 0;
+    /// Returns the sleep set of the new state.
+    protected final long sleepSet(int candidate) {
+        return commutes && candidates.moves(candidate) instanceof Bundle rows
+                ? commuting.asleep(rows.rowAt(candidates.move(candidate)), next)
+                : 0;
     }
 
     private void checkInvariants(long number) {

@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Edge;
+import dev.ironwright.explorer.direct.ActionCounts;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Component;
 
@@ -38,6 +39,14 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
         return new Edge.LeftOut(name, Math.max(now, before), first.evaluatedTuples().isPresent());
     }
 
+    @Override
+    public List<ActionCounts> direct() {
+        return workers.stream()
+                .flatMap(worker -> worker.counts().direct().stream())
+                .filter(counts -> counts.evaluations() > 0)
+                .toList();
+    }
+
     private List<Coverage.ActionCoverage> actionCoverage() {
         workers.forEach(worker -> worker.counts().flushBundles());
         var types = tables.instance().model().actions();
@@ -55,6 +64,12 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
                 skipped.get(types.indexOf(actions.get(action).type()))
                         .merge(tables.reason(use.skipped().get(i + 1)), visits, Long::sum);
             }
+        }
+        for (var counts : direct()) {
+            enabled[counts.type()] += counts.transitions();
+            counts.skips()
+                    .forEach((why, times) ->
+                            skipped.get(counts.type()).merge(why, times, Long::sum));
         }
         var coverage = new ArrayList<Coverage.ActionCoverage>();
         for (int action = 0; action < types.size(); action++) {

@@ -13,8 +13,6 @@ import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.StepRunner;
 import dev.ironwright.protocols.model.UsualCause;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,42 +20,85 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Invokes model code, one call at a time, and converts exceptions and timeouts into model
+/// Invokes model code from any thread, and converts exceptions and timeouts into model
 /// errors ([Mistake]).
 public final class ModelInvoker {
 
     private final Class<?> model;
     private final Labels labels;
     private final StepRunner runner;
-    private final StepTimer timer = new StepTimer();
-    private volatile @Nullable Running running;
-
-    /// The call into model code that is in progress, recorded so that a timeout can report its
-    /// location.
-    private record Running(Thread thread, Supplier<Mistake.Site> site, String what) {}
+    private final boolean constrained;
+    private volatile Watch[] watches = {};
 
     public ModelInvoker(Instance instance) {
         model = instance.model().type();
         labels = new Labels(instance.bounds().getClass());
         runner = new StepRunner(instance);
+        constrained = !instance.model().limits().isEmpty();
     }
 
-    /// Asks an action what happens.
+    /// Returns the watch of the current thread.
+    @SuppressWarnings("ReferenceEquality")
+    public Watch watch() {
+        for (var watch : watches) {
+            if (watch.thread() == Thread.currentThread()) {
+                return watch;
+            }
+        }
+        return newWatch();
+    }
+
+    private synchronized Watch newWatch() {
+        var watch = new Watch();
+        var alive = Stream.of(watches).filter(each -> each.thread().isAlive());
+        watches = Stream.concat(alive, Stream.of(watch)).toArray(Watch[]::new);
+        return watch;
+    }
+
+    /// Evaluates an action, without applying step constraints.
     ///
-    /// @throws MistakeException when the step throws or gives nothing
+    /// @throws MistakeException if the step throws or returns null
     public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
-        Supplier<Mistake.Site> site = () -> site(action, state, at);
-        return run(
-                new Running(Thread.currentThread(), site, "a step did not return"),
-                () ->
-                        Objects.requireNonNull(
-                                StepRunner.answer(action, state, read, at),
-                                "the step returned null"),
-                thrown -> threw(action, site.get(), thrown));
+        var watch = watch();
+        watch.enter(Watch.Code.STEP, action, state, at);
+        try {
+            return Objects.requireNonNull(
+                    StepRunner.answer(action, state, read, at), "the step returned null");
+        } catch (MistakeException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            throw new MistakeException(threw(action, site(action, state, at), e), e);
+        } finally {
+            watch.leave();
+        }
     }
 
-    private <T> T run(Running now, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
-        running = now;
+    /// Applies the step constraints to the result of an action.
+    public Outcome<?> taken(
+            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
+        if (!constrained) {
+            return answer;
+        }
+        var watch = watch();
+        watch.enter(Watch.Code.STEP_CONSTRAINT, action, state, at);
+        return run(
+                watch,
+                () -> runner.taken(action, state, read, at, answer),
+                thrown -> threw(action, site(action, state, at), thrown));
+    }
+
+    /// Runs model code other than a step, with the same timeout.
+    ///
+    /// @param mistaken converts an exception into a model error
+    public <T> T ask(
+            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+        var watch = watch();
+        watch.enter(type, method);
+        return run(watch, code, mistaken);
+    }
+
+    private static <T> T run(
+            Watch entered, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         try {
             return code.get();
         } catch (MistakeException e) {
@@ -65,34 +106,8 @@ public final class ModelInvoker {
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             throw new MistakeException(mistaken.apply(e), e);
         } finally {
-            running = null;
+            entered.leave();
         }
-    }
-
-    /// What the search takes of an answer.
-    public Outcome<?> taken(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
-        return run(
-                new Running(
-                        Thread.currentThread(),
-                        () -> site(action, state, at),
-                        "a step constraint did not return"),
-                () -> runner.taken(action, state, read, at, answer),
-                thrown -> threw(action, site(action, state, at), thrown));
-    }
-
-    /// Runs code of the model that is no step, under the same watch.
-    ///
-    /// @param mistaken the mistake that it is to have thrown this
-    public <T> T ask(
-            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
-        return run(
-                new Running(
-                        Thread.currentThread(),
-                        () -> Mistake.Site.of(type, method),
-                        "code in %s did not return".formatted(type.getSimpleName())),
-                code,
-                mistaken);
     }
 
     /// True when the ghost variables look at a step.
@@ -194,7 +209,8 @@ public final class ModelInvoker {
                         thrown, "Make the method handle every value that the model can reach."));
     }
 
-    private Mistake.Site site(Action<?> action, Object state, Local at) {
+    /// Returns the site of an error in a step of this action.
+    public Mistake.Site site(Action<?> action, Object state, Local at) {
         var actor = ActionType.isOfNoHost(action.getClass()) ? "shared" : at.self().toString();
         return site(action, state, actor);
     }
@@ -211,15 +227,27 @@ public final class ModelInvoker {
 
     /// The step that has been running for longer than this, as a mistake.
     public Optional<Mistake> hanging(long nanos) {
-        var now = running;
-        if (now == null || !timer.endsWith(now, now.thread, nanos)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new Mistake(
-                        Mistake.Kind.STEP_HANGS,
-                        now.site.get(),
-                        "%s within %d s".formatted(now.what, nanos / 1_000_000_000),
-                        "Check for an infinite loop or a blocking call."));
+        return Stream.of(watches)
+                .flatMap(watch -> watch.hanging(nanos).stream())
+                .findFirst()
+                .map(call -> hangs(call, nanos));
+    }
+
+    private Mistake hangs(Watch.Call call, long nanos) {
+        var what =
+                switch (call.code()) {
+                    case STEP -> "a step";
+                    case STEP_CONSTRAINT -> "a step constraint";
+                    case OTHER -> "code in " + ((Class<?>) call.subject()).getSimpleName();
+                };
+        var site =
+                call.subject() instanceof Action<?> action
+                        ? site(action, call.detail(), Objects.requireNonNull(call.at()))
+                        : Mistake.Site.of((Class<?>) call.subject(), (String) call.detail());
+        return new Mistake(
+                Mistake.Kind.STEP_HANGS,
+                site,
+                "%s did not return within %d s".formatted(what, nanos / 1_000_000_000),
+                "Check for an infinite loop or a blocking call.");
     }
 }

@@ -14,6 +14,9 @@ import java.util.List;
 /// Creates the model errors for invalid action outcomes, such as sending to a nonexistent host.
 public final class StepMistakes {
 
+    /// The reason why an action that returns an empty choice is disabled.
+    public static final String NO_OUTCOMES = "the action's set of outcomes is empty";
+
     private StepMistakes() {}
 
     /// An action over the shared variables alone has no host that could send.
@@ -28,6 +31,29 @@ public final class StepMistakes {
                     "Pass the new shared variables to `to`, and send packets from a"
                             + " host's action.");
         }
+    }
+
+    /// Returns the error for a step that modified its input.
+    public static MistakeException modifiedInput(Mistake.Site step) {
+        return new Mistake(
+                        Mistake.Kind.MUTABLE_STATE,
+                        step,
+                        "a step modified its input state, packet or shared variables",
+                        "Make the mutable class a record, and pass the next state to `to`.")
+                .asException();
+    }
+
+    /// Returns the error for a step that is not a function of its input.
+    public static MistakeException unstable(Mistake.Site step, Outcome<?> first, Outcome<?> again) {
+        return new Mistake(
+                        Mistake.Kind.UNSTABLE,
+                        step,
+                        "a step returned different results for the same input: first %s, then %s"
+                                .formatted(describe(first), describe(again)),
+                        "The step may depend on the system time, randomness, a static"
+                                + " variable or hash iteration order. Make it depend only on its"
+                                + " arguments.")
+                .asException();
     }
 
     public static MistakeException noSuchHost(

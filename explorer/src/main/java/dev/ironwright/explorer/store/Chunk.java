@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.store;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -19,10 +21,16 @@ public final class Chunk {
     private final long[] predecessors;
     private long[] packed;
     private int size;
+    private @Nullable ChunkValues values;
 
     /// @param number the chunk's index in the state log
     public Chunk(int number, PackedLayout layout) {
-        this(number, layout, new long[CAPACITY], new long[16 * (STATE + layout.words())], 0);
+        this(number, layout, new long[0]);
+    }
+
+    /// @param buffer an array that the chunk may overwrite
+    Chunk(int number, PackedLayout layout, long[] buffer) {
+        this(number, layout, new long[CAPACITY], buffer, 0);
     }
 
     private Chunk(int number, PackedLayout layout, long[] predecessors, long[] packed, int size) {
@@ -64,8 +72,8 @@ public final class Chunk {
             return false;
         }
         int at = size * stride;
-        if (at == packed.length) {
-            packed = Arrays.copyOf(packed, Math.min(4 * packed.length, CAPACITY * stride));
+        if (at + stride > packed.length) {
+            packed = Arrays.copyOf(packed, Math.clamp(8L * size, 16, CAPACITY) * stride);
         }
         if (!layout.pack(state, slotsInUse, asleep, packed, at + STATE)) {
             return false;
@@ -78,6 +86,25 @@ public final class Chunk {
     /// Sets the [Predecessor] link of the most recently added state.
     public void reached(long link) {
         predecessors[size - 1] = link;
+    }
+
+    /// Stores values that are not interned with the most recently added state. Either all states
+    /// of a chunk have values for the same slots, or none has any.
+    public void attach(int[] slots, Object[] ofState) {
+        if (values == null) {
+            values = new ChunkValues(slots);
+        }
+        values.set(size - 1, ofState);
+    }
+
+    /// Restores the values of a chunk that was read from disk.
+    void attach(@Nullable ChunkValues all) {
+        values = all;
+    }
+
+    /// Returns the values that are not interned, or null if the packed states are complete.
+    public @Nullable ChunkValues values() {
+        return values;
     }
 
     /// Reads a state into a vector that holds 0 beyond the slots in use.

@@ -3,7 +3,11 @@ package dev.ironwright.explorer.store;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// The log of all states found by a breadth-first search. It serves as the work queue and as
@@ -16,12 +20,17 @@ public final class ChunkLog implements AutoCloseable {
 
     private static final long NOT_WRITTEN = -1;
 
+    /// The number of arrays of expanded chunks that are kept for new ones.
+    private static final int MAX_BUFFERS = 16;
+
     private final boolean persistent;
     private final long memoryBudget;
     private @Nullable ChunkFile file;
     private @Nullable Chunk[] chunks = new Chunk[64];
     private long[] @Nullable [] predecessors = new long[64][];
     private long[] offsets = new long[64];
+    private final Map<Integer, ChunkValues> valuesOfSpilled = new ConcurrentHashMap<>();
+    private final Deque<long[]> buffers = new ArrayDeque<>();
     private int count;
     private long held;
 
@@ -80,7 +89,16 @@ public final class ChunkLog implements AutoCloseable {
     public synchronized Chunk begin(PackedLayout layout) {
         int number = count++;
         ensureCapacity();
-        return new Chunk(number, layout);
+        return buffers.isEmpty()
+                ? new Chunk(number, layout)
+                : new Chunk(number, layout, buffers.pop());
+    }
+
+    /// Reuses the memory of a chunk that was taken and whose states are no longer needed.
+    public synchronized void recycle(Chunk chunk) {
+        if (buffers.size() < MAX_BUFFERS) {
+            buffers.push(chunk.packed());
+        }
     }
 
     private void ensureCapacity() {
@@ -102,6 +120,10 @@ public final class ChunkLog implements AutoCloseable {
             return;
         }
         boolean inMemory = hold(chunk);
+        var values = chunk.values();
+        if (!inMemory && values != null) {
+            valuesOfSpilled.put(chunk.number(), values);
+        }
         if (persistent || !inMemory) {
             long offset = writable().append(ChunkRecord.of(chunk));
             wrote(chunk.number(), offset);
@@ -133,10 +155,19 @@ public final class ChunkLog implements AutoCloseable {
         var chunk = release(number);
         if (chunk == null) {
             long offset = offsetOf(number);
-            return offset == NOT_WRITTEN ? null : requireFile().read(offset).chunk();
+            if (offset == NOT_WRITTEN) {
+                return null;
+            }
+            var spilled = requireFile().read(offset).chunk();
+            spilled.attach(valuesOfSpilled.remove(number));
+            return spilled;
         }
         if (offsetOf(number) == NOT_WRITTEN) {
-            keepPredecessors(number, Arrays.copyOf(chunk.predecessors(), chunk.size()));
+            keepPredecessors(
+                    number,
+                    chunk.size() == chunk.predecessors().length
+                            ? chunk.predecessors()
+                            : Arrays.copyOf(chunk.predecessors(), chunk.size()));
         }
         return chunk;
     }

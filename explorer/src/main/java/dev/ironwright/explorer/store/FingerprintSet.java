@@ -35,6 +35,10 @@ public final class FingerprintSet implements VisitedSet {
     /// Segments up to this size (1 GiB in total) are tuned for speed, larger ones for memory.
     private static final long SMALL = 1 << 21;
 
+    /// Segments below this size (64 MiB in total) stay sparse and double, so that insertions shift
+    /// and resizes move fewer entries.
+    private static final long TINY = 1 << 16;
+
     /// The maximum number of overflow slots at the end of a segment.
     private static final long MAX_OVERFLOW = 1 << 9;
 
@@ -239,7 +243,7 @@ public final class FingerprintSet implements VisitedSet {
     }
 
     private static long maxEntries(long count) {
-        return count <= SMALL ? count / 5 * 4 : count / 25 * 23;
+        return count <= TINY ? count / 8 * 5 : count <= SMALL ? count / 5 * 4 : count / 25 * 23;
     }
 
     /// Returns the last slot of a segment with `count` home slots.
@@ -257,7 +261,10 @@ public final class FingerprintSet implements VisitedSet {
                         "the visited set is full at %,d states (%,d bytes)"
                                 .formatted(size(), SEGMENTS * stride));
             }
-            more = Math.min(room, more + (more < SMALL ? more / 2 : more / 16));
+            more =
+                    Math.min(
+                            room,
+                            more + (more <= TINY ? more : more < SMALL ? more / 2 : more / 16));
         } while (!fits(segment, count, more));
         if (count < HUGE && more >= HUGE) {
             makeHuge(segment, count);

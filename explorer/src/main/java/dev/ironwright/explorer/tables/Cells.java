@@ -203,7 +203,7 @@ final class Cells {
                                 read,
                                 outcome,
                                 List.of(),
-                                reason("the action's set of outcomes is empty"),
+                                reason(StepMistakes.NO_OUTCOMES),
                                 outcome);
                 case Outcome.Stay<?> _ ->
                         cell(key, action, state, read, outcome, List.of(Outcome.to(state)));
@@ -302,12 +302,12 @@ final class Cells {
         while (!unverified.isEmpty()) {
             var cell = unverified.removeLast();
             if (!values.of(cell)) {
-                throw changed(cell);
+                throw StepMistakes.modifiedInput(site(cell));
             }
             var again =
                     steps.ask(cell.action().action(), cell.state(), cell.read(), local(cell.key()));
             if (!again.equals(cell.answer())) {
-                throw unstable(cell, again);
+                throw StepMistakes.unstable(site(cell), cell.answer(), again);
             }
         }
     }
@@ -324,31 +324,8 @@ final class Cells {
         }
     }
 
-    private MistakeException changed(LocalCell cell) {
-        return mistake(
-                cell,
-                Mistake.Kind.MUTABLE_STATE,
-                "a step modified its input state, packet or shared variables",
-                "Make the mutable class a record, and pass the next state to `to`.");
-    }
-
-    private MistakeException unstable(LocalCell cell, Outcome<?> again) {
-        return mistake(
-                cell,
-                Mistake.Kind.UNSTABLE,
-                "a step returned different results for the same input: first %s, then %s"
-                        .formatted(
-                                StepMistakes.describe(cell.answer()), StepMistakes.describe(again)),
-                "The step may depend on the system time, randomness, a static"
-                        + " variable or hash iteration order. Make it depend only on its"
-                        + " arguments.");
-    }
-
-    private MistakeException mistake(
-            LocalCell cell, Mistake.Kind kind, String what, String usualCause) {
-        var site = Mistake.Site.of(cell.action().action().getClass(), "step");
-        var mistake = new Mistake(kind, site, what, usualCause);
-        return located(mistake, cell.key(), cell.action(), cell.state()).asException();
+    private Mistake.Site site(LocalCell cell) {
+        return steps.site(cell.action().action(), cell.state(), local(cell.key()));
     }
 
     private int reason(String reason) {

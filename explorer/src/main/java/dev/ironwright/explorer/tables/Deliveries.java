@@ -48,27 +48,48 @@ final class Deliveries {
                 deliver(row, channel, state, content, place);
             }
         }
-        if (network.loses() && !tables.hasEnvironment()) {
+        if (includeLosses()) {
             drop(row, channel, content);
         }
     }
 
     private void deliver(Row.Builder row, Channel channel, int state, int content, int place) {
-        int host = channel.to();
         int message = channel.content(content).get(place);
-        var packet = channel.packet(message);
-        var self = tables.states(host).value(state);
         boolean consumes = instance.setup().network().consumes();
         int rest = consumes ? channel.without(content, place) : -1;
         long change = consumes ? channel.word(rest) - channel.word(content) : 0;
+        receive(row, channel, message, new From(state, rest, -1, change));
+    }
+
+    /// Adds the transitions that receive one packet, whatever else the channel contains.
+    void addPacket(Row.Builder row, Channel channel, int state, int message) {
+        if (instance.setup().network().consumes()) {
+            row.consuming(message);
+        }
+        receive(row, channel, message, new From(state, -1, -1, 0));
+    }
+
+    private void receive(Row.Builder row, Channel channel, int message, From from) {
+        int host = channel.to();
+        var packet = channel.packet(message);
+        var self = tables.states(host).value(from.state());
         long read = (long) channel.slot() << 32 | message;
         for (int action : receiveActions[host]) {
             if (accepts(action, packet.message())) {
-                var key = new LocalCell.Key(action, host, state, read);
-                var cell = cells.reached(key, self, packet);
-                moves.add(row, new From(state, rest, -1, change), cell);
+                var key = new LocalCell.Key(action, host, from.state(), read);
+                moves.add(row, from, cells.reached(key, self, packet));
             }
         }
+    }
+
+    /// Returns the indexes of a host's receive actions.
+    int[] actions(int host) {
+        return receiveActions[host];
+    }
+
+    /// Returns true if the row of a channel content also contains the losses of its packets.
+    boolean includeLosses() {
+        return instance.setup().network().loses() && !tables.hasEnvironment();
     }
 
     /// True when some action of this host receives the message.

@@ -44,9 +44,7 @@ final class Ghosts {
     }
 
     Object value(int id) {
-        synchronized (lock) {
-            return values.value(id);
-        }
+        return values.value(id);
     }
 
     /// Indexes a row's events, which the journal refers to by id.

@@ -2,13 +2,16 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.ids.GrowingArray;
 import dev.ironwright.explorer.ids.PairMap;
-import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.rows.Channel;
+import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.MistakeException;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,10 +30,16 @@ import java.util.function.Predicate;
 /// Each channel's content is filtered to the relevant messages (a *view*), and the views are
 /// combined in channel order. States that differ only in other packets get the same id, and so
 /// share cached results.
-public final class InboxReader {
+public final class InboxReader implements StepInput.Inboxes {
 
     private static final VarHandle VIEWS = MethodHandles.arrayElementVarHandle(int[].class);
     private static final int UNSEEN = -1;
+
+    private static final Comparator<Packet<?>> BY_ENDPOINTS =
+            Comparator.<Packet<?>, HostId>comparing(Packet::source)
+                    .thenComparing(Packet::destination);
+    private static final Comparator<View> BY_CHANNEL =
+            Comparator.comparing(view -> view.packets.getFirst(), BY_ENDPOINTS);
 
     private final Tables tables;
     private final int host;
@@ -37,20 +47,29 @@ public final class InboxReader {
     private final Predicate<Message> reads;
     private final PairMap folds = new PairMap();
     private final Map<ViewKey, Integer> viewIds = new HashMap<>();
-    private final List<ViewKey> viewKeys = new ArrayList<>();
-    private final List<ImmutableIntArray> kinds = new ArrayList<>();
-    private final List<int[]> foldViews = new ArrayList<>();
+    private final GrowingArray<View> views = new GrowingArray<>();
+    private final GrowingArray<int[]> foldViews = new GrowingArray<>();
 
     private final Journal.Recorder journal;
     private final int place;
-    private volatile AllViews allViews = new AllViews(-1, new ChannelViews[0], new ChannelViews[0]);
+    private volatile AllViews allViews =
+            new AllViews(-1, new ChannelViews[0], new ChannelViews[0], new ChannelViews[0]);
 
     /// The filter caches of all channels, and of those that carry relevant messages. Rebuilt
     /// when a channel or message type first appears.
+    ///
+    /// @param sorted the same as `read`, by source and destination instead of by slot
     @SuppressWarnings("ArrayRecordComponent")
-    private record AllViews(int kinds, ChannelViews[] all, ChannelViews[] read) {}
+    private record AllViews(
+            int kinds, ChannelViews[] all, ChannelViews[] read, ChannelViews[] sorted) {}
 
     private record ViewKey(int slot, ImmutableIntArray messages) {}
+
+    /// The relevant messages of a channel content.
+    ///
+    /// @param distinct their ids, without repetitions
+    /// @param packets their packets, in the order of an inbox
+    private record View(ViewKey key, ImmutableIntArray distinct, List<Packet<?>> packets) {}
 
     /// Caches, for each content of one channel, the id of the messages that pass the inbox
     /// filter.
@@ -78,11 +97,6 @@ public final class InboxReader {
         }
     }
 
-    /// Caches the most recent inbox, which several claims often read in turn.
-    private int latest = -1;
-
-    private List<Packet<?>> latestPackets = List.of();
-
     /// Creates a reader for all messages of a type.
     ///
     /// @param host the index of the destination host, or -1 for all hosts
@@ -107,9 +121,14 @@ public final class InboxReader {
         this.place = place;
         this.host = host;
         this.reads = reads;
-        viewKeys.add(new ViewKey(-1, ImmutableIntArray.of()));
-        kinds.add(ImmutableIntArray.of());
+        var none = ImmutableIntArray.of();
+        views.add(new View(new ViewKey(-1, none), none, List.of()));
         foldViews.add(new int[0]);
+    }
+
+    /// Returns the type of the messages that are read.
+    public Class<?> type() {
+        return type;
     }
 
     /// Returns true if this reader reads the channel.
@@ -118,6 +137,7 @@ public final class InboxReader {
     }
 
     /// The id of the inbox in this state; 0 when it is empty.
+    @Override
     public int inbox(int[] state) {
         int folded = 0;
         for (var cached : allViews().read) {
@@ -132,6 +152,17 @@ public final class InboxReader {
     /// Returns the view id of a channel content, or 0 if no message passes the filter.
     public int view(Channel channel, int content) {
         return view(allViews().all[channel.slot() - tables.firstChannelSlot()], content);
+    }
+
+    /// Appends ids that identify the inbox in a state, without assigning an id to it.
+    public void addKey(int[] state, TupleMap.Key into) {
+        for (var cached : allViews().read) {
+            int view = view(cached, state[cached.channel.slot()]);
+            if (view != 0) {
+                into.add(view);
+            }
+        }
+        into.add(0);
     }
 
     private int view(ChannelViews cached, int content) {
@@ -159,7 +190,9 @@ public final class InboxReader {
                             .filter(cached ->
                                     covers(cached.channel) && cached.channel.carries(type))
                             .toArray(ChannelViews[]::new);
-            allViews = new AllViews(tables.kinds(), all, read);
+            var sorted = read.clone();
+            Arrays.sort(sorted, Comparator.comparing(it -> it.channel.packet(0), BY_ENDPOINTS));
+            allViews = new AllViews(tables.kinds(), all, read, sorted);
             return allViews;
         }
     }
@@ -171,10 +204,14 @@ public final class InboxReader {
                 return known;
             }
             var channel = cached.channel;
-            var seen =
-                    ImmutableIntArray.copyOf(
-                            channel.content(content).stream()
-                                    .filter(id -> reads.test(channel.packet(id).message())));
+            var all = channel.content(content);
+            var relevant = ImmutableIntArray.builder(all.length());
+            for (int i = 0; i < all.length(); i++) {
+                if (reads.test(channel.packet(all.get(i)).message())) {
+                    relevant.add(all.get(i));
+                }
+            }
+            var seen = relevant.build().trimmed();
             int id = seen.isEmpty() ? 0 : viewId(new ViewKey(channel.slot(), seen));
             cached.cache(content, id);
             journal.found(Journal.Question.SEEN, place, channel.slot(), content, id);
@@ -183,13 +220,21 @@ public final class InboxReader {
     }
 
     private int viewId(ViewKey key) {
-        var known = viewIds.putIfAbsent(key, viewKeys.size());
+        var known = viewIds.putIfAbsent(key, views.size());
         if (known != null) {
             return known;
         }
-        viewKeys.add(key);
-        kinds.add(ImmutableIntArray.copyOf(key.messages().stream().distinct()));
-        return viewKeys.size() - 1;
+        var channel = tables.channelAt(key.slot());
+        var messages = new ArrayList<>(key.messages().asList());
+        var distinct = ImmutableIntArray.copyOf(new LinkedHashSet<>(messages));
+        if (!tables.instance().setup().network().ordered()) {
+            messages.sort(Comparator.comparingLong(channel::hash));
+        }
+        var packets = new ArrayList<Packet<?>>(messages.size());
+        for (int message : messages) {
+            packets.add(channel.packet(message));
+        }
+        return views.add(new View(key, distinct, packets));
     }
 
     private int fold(int folded, int view) {
@@ -218,66 +263,68 @@ public final class InboxReader {
 
     /// Returns the distinct message ids in a view.
     public ImmutableIntArray messagesOfView(int view) {
-        synchronized (tables) {
-            return kinds.get(view);
-        }
-    }
-
-    /// The packets that are seen in a view.
-    public List<Packet<?>> packetsOfView(int view) {
-        synchronized (tables) {
-            var key = viewKeys.get(view);
-            if (view == 0) {
-                return List.of();
-            }
-            var channel = tables.channelAt(key.slot());
-            return key.messages().stream().<Packet<?>>mapToObj(channel::packet).toList();
-        }
+        return views.get(view).distinct;
     }
 
     /// Returns the packets of an inbox, sorted by source and destination, then by send order on
     /// an ordered network or by hash otherwise.
     public List<Packet<?>> packets(int inbox) {
-        synchronized (tables) {
-            if (latest != inbox) {
-                latestPackets = sorted(inbox);
-                latest = inbox;
-            }
-            return latestPackets;
+        var all = new ArrayList<View>();
+        for (int view : foldViews.get(inbox)) {
+            all.add(views.get(view));
         }
+        all.sort(BY_CHANNEL);
+        return concatenated(all);
     }
 
-    /// A packet with its message hash, precomputed for sorting.
-    private record Hashed(Packet<?> packet, long hash) {}
+    /// Returns the same as `packets(inbox(state))`, without assigning an id to the inbox.
+    public List<Packet<?>> packets(int[] state) {
+        var all = new ArrayList<View>();
+        for (var cached : allViews().sorted) {
+            all.add(views.get(view(cached, state[cached.channel.slot()])));
+        }
+        return concatenated(all);
+    }
 
-    private List<Packet<?>> sorted(int inbox) {
-        var ordered = tables.instance().setup().network().ordered();
-        return Arrays.stream(foldViews.get(inbox))
-                .mapToObj(this::packetsOfView)
-                .flatMap(List::stream)
-                .map(each -> new Hashed(each, ordered ? 0 : StableHash.of(each.message())))
-                .sorted(
-                        Comparator.<Hashed, HostId>comparing(each -> each.packet.source())
-                                .thenComparing(each -> each.packet.destination())
-                                .thenComparingLong(Hashed::hash))
-                .<Packet<?>>map(Hashed::packet)
-                .toList();
+    private static List<Packet<?>> concatenated(List<View> all) {
+        int size = 0;
+        for (var view : all) {
+            size += view.packets.size();
+        }
+        var packets = new Packet<?>[size];
+        int next = 0;
+        for (var view : all) {
+            for (int i = 0; i < view.packets.size(); i++) {
+                packets[next++] = view.packets.get(i);
+            }
+        }
+        return List.of(packets);
     }
 
     /// Returns the id of the permuted inbox in another reader. The caller must hold the lock on
     /// the tables.
     int image(int inbox, Images images, InboxReader other) {
-        var views = new TreeMap<Integer, ImmutableIntArray>();
+        var renamed = new TreeMap<Integer, ImmutableIntArray>();
         for (int view : foldViews.get(inbox)) {
-            var key = viewKeys.get(view);
+            var key = views.get(view).key;
             var channel = tables.channelAt(key.slot());
-            views.put(images.slot(key.slot()), images.messages(channel, key.messages()));
+            renamed.put(images.slot(key.slot()), images.messages(channel, key.messages()));
         }
         int folded = 0;
-        for (var each : views.entrySet()) {
+        for (var each : renamed.entrySet()) {
             folded = other.fold(folded, other.viewId(new ViewKey(each.getKey(), each.getValue())));
         }
         return folded;
+    }
+
+    /// A filter that throws is reported once the message is in a state that is expanded.
+    @Override
+    public boolean mayRead(Message message) {
+        try {
+            return reads.test(message);
+        } catch (MistakeException _) {
+            return true;
+        }
     }
 
     boolean reads(Message message) {
@@ -285,6 +332,7 @@ public final class InboxReader {
     }
 
     /// The inbox of the host, as a value.
+    @Override
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Inbox<?> value(int inbox) {
         return new Inbox(tables.instance().hosts().get(host), (List) packets(inbox));

@@ -59,7 +59,11 @@ public final class Journal {
         /// The id of a sequence of host states, extended by one host.
         HOST_STATES,
         /// The row of the shared variables and the states of all hosts of a role.
-        HOSTS
+        HOSTS,
+        /// The row of one packet and the receiver's state.
+        PACKET,
+        /// A channel's content after a packet was received.
+        TAKEN
     }
 
     /// One journaled computation, with its arguments and result hashes.

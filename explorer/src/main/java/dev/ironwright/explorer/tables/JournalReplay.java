@@ -49,9 +49,11 @@ final class JournalReplay {
             switch (entry.question()) {
                 case INITIAL -> tables.initial();
                 case SENT -> transitions.sending(tables.channelAt(entry.a()), entry.b(), entry.c());
+                case TAKEN -> transitions.taking(tables.channelAt(entry.a()), entry.b(), entry.c());
                 case GHOST -> ghosts.after(entry.a(), ghosts.event(entry.b()));
                 case OWN,
                         CHANNEL,
+                        PACKET,
                         INBOX,
                         PAIR,
                         SHARING,
@@ -80,7 +82,7 @@ final class JournalReplay {
     private String difference(Entry entry, ImmutableLongArray found) {
         return switch (entry.question()) {
             case INITIAL -> "the initial states or their order differ";
-            case SENT -> "the network differs";
+            case SENT, TAKEN -> "the network differs";
             case GHOST ->
                     "a step has a different effect on the ghost variables "
                             + ghosts.value(entry.a());
@@ -91,7 +93,16 @@ final class JournalReplay {
             case CRASH ->
                     "a crash has a different result for "
                             + tables.instance().hosts().get(entry.a());
-            case OWN, CHANNEL, INBOX, PAIR, SHARING, ALONE, HOST_STATES, HOSTS, SYMMETRY_CHECK ->
+            case OWN,
+                    CHANNEL,
+                    PACKET,
+                    INBOX,
+                    PAIR,
+                    SHARING,
+                    ALONE,
+                    HOST_STATES,
+                    HOSTS,
+                    SYMMETRY_CHECK ->
                     cell(entry, found);
         };
     }

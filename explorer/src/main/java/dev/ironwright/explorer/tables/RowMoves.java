@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.tables;
 
+import com.google.common.primitives.ImmutableIntArray;
+
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 
@@ -30,9 +32,15 @@ record RowMoves(Tables tables, Cells cells) {
                         cells.otherWord(cell.key(), written)
                                 - cells.otherWord(cell.key(), from.shared);
             }
-            var target = new Row.Target(next, from.rest, written, -1, move.sends());
+            var target =
+                    new Row.Target(
+                            next, from.rest, written, -1, move.sends(), onlyPacket(move.sends()));
             row.add(target, delta, move.event());
         }
+    }
+
+    private int onlyPacket(ImmutableIntArray sends) {
+        return sends.length() == 2 ? tables.channelAt(sends.get(0)).onlyPacket(sends.get(1)) : -1;
     }
 
     /// The id that a slot holds next, or -1 when it holds it already.

@@ -25,6 +25,7 @@ final class RowRebuilder {
         switch (entry.question()) {
             case OWN -> rows.buildOwn(a, b);
             case CHANNEL -> rows.buildChannel(tables.channelAt(a), b, c);
+            case PACKET -> rows.buildPacket(tables.channelAt(a), b, c);
             case INBOX -> rows.buildInbox(rows.readers[a], b, c);
             case PAIR -> rows.buildPair(rows.pairs.get(a), b, c);
             case SHARING -> rows.buildSharing(a, b, c);
@@ -37,7 +38,7 @@ final class RowRebuilder {
             case CRASH -> tables.rowTable().environment().buildCrash(a, b, c);
             case CHANNEL_FAULTS ->
                     tables.rowTable().environment().buildChannelFaults(tables.channelAt(a), b, c);
-            case INITIAL, SENT, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, SYMMETRY_CHECK ->
+            case INITIAL, SENT, TAKEN, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, SYMMETRY_CHECK ->
                     throw new IllegalArgumentException(
                             "expected a journal entry for a table row, but found "
                                     + entry.question());

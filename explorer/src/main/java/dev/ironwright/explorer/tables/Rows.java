@@ -6,6 +6,7 @@ import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.explorer.rows.RowSource;
+import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.explorer.tables.InboxActions.InboxAction;
 import dev.ironwright.explorer.tables.Journal.Question;
 import dev.ironwright.explorer.tables.RowMoves.From;
@@ -43,7 +44,8 @@ final class Rows {
     final RowMap[] ownRows;
     final RowMap[] sharingRows;
     final RowMap aloneRows = new RowMap();
-    private final boolean sharedAlone;
+
+    private final int[] aloneActions;
     final List<HostsReader> hostsReaders;
     final InboxAction[] readers;
     final List<HostPair> pairs;
@@ -66,7 +68,7 @@ final class Rows {
         sharingHosts = ActionsByHost.hostsWith(sharingActions);
         ownRows = mapForEachHost();
         sharingRows = mapForEachHost();
-        sharedAlone = actions().anyMatch(i -> action(i) instanceof SharedAction<?>);
+        aloneActions = actions().filter(i -> action(i) instanceof SharedAction<?>).toArray();
         this.hostsReaders = hostsReaders;
         readers = new InboxActions(tables, tick).all();
         pairs = HostPair.of(instance, tick);
@@ -117,7 +119,7 @@ final class Rows {
         for (int host : sharingHosts) {
             into[n++] = sharing(host, state[host], state[tables.sharedSlot()]);
         }
-        if (sharedAlone) {
+        if (aloneActions.length > 0) {
             into[n++] = alone(state[tables.sharedSlot()]);
         }
         for (var hostsReader : hostsReaders) {
@@ -135,45 +137,68 @@ final class Rows {
     List<RowSource> sources() {
         var all = new ArrayList<RowSource>();
         for (int host : ownHosts) {
-            all.add(new RowSource(new int[] {host}, state -> own(host, state[host])).by(host));
+            var source = new RowSource(new int[] {host}, state -> own(host, state[host]));
+            all.add(source.by(host).reading(new StepInput.Own(ownActions[host])));
         }
         for (var channel : tables.channels()) {
             if (tick == Ticks.ANY || deliveries.mayHappen(channel.to())) {
-                int[] slots = {channel.to(), channel.slot()};
-                var source = new RowSource(slots, state -> deliveries(channel, state));
-                all.add(source.by(channel.to()).from(channel.from()));
+                all.add(source(channel));
             }
         }
         for (var reader : readers) {
             var source = new RowSource(read(reader), state -> inboxRow(reader, state));
-            all.add(source.by(reader.host()));
+            var input = new StepInput.Inbox(new int[] {reader.action()}, reader.reader());
+            all.add(source.by(reader.host()).reading(input));
         }
         for (var pair : pairs) {
             int[] slots = {pair.host(), pair.other()};
             var source =
                     new RowSource(
                             slots, state -> pair(pair, state[pair.host()], state[pair.other()]));
-            all.add(source.by(pair.host()).with(pair.other()));
+            var input = new StepInput.Other(pair.actions(), pair.other());
+            all.add(source.by(pair.host()).with(pair.other()).reading(input));
         }
+        addSharedSources(all);
+        return all;
+    }
+
+    private RowSource source(Channel channel) {
+        int[] slots = {channel.to(), channel.slot()};
+        var source =
+                new RowSource(slots, state -> deliveries(channel, state))
+                        .by(channel.to())
+                        .from(channel.from());
+        return deliveries.includeLosses()
+                ? source
+                : source.reading(
+                        new StepInput.Delivery(
+                                deliveries.actions(channel.to()),
+                                channel,
+                                (state, message) -> packet(channel, state, message)));
+    }
+
+    private void addSharedSources(List<RowSource> all) {
         int shared = tables.sharedSlot();
         for (int host : sharingHosts) {
             int[] slots = {host, shared};
             var source = new RowSource(slots, state -> sharing(host, state[host], state[shared]));
-            all.add(source.by(host));
+            all.add(source.by(host).reading(new StepInput.Other(sharingActions[host], shared)));
         }
-        if (sharedAlone) {
-            all.add(new RowSource(new int[] {shared}, state -> alone(state[shared])));
+        if (aloneActions.length > 0) {
+            var source = new RowSource(new int[] {shared}, state -> alone(state[shared]));
+            all.add(source.reading(new StepInput.Own(aloneActions)));
         }
         for (var hostsReader : hostsReaders) {
             int[] slots =
                     IntStream.concat(IntStream.of(hostsReader.hosts()), IntStream.of(shared))
                             .toArray();
-            all.add(
+            var source =
                     new RowSource(
                             slots,
-                            state -> hosts(hostsReader, state[shared], hostsReader.id(state))));
+                            state -> hosts(hostsReader, state[shared], hostsReader.id(state)));
+            int[] action = {hostsReader.action()};
+            all.add(source.reading(new StepInput.AllHosts(action, hostsReader.hosts())));
         }
-        return all;
     }
 
     private int[] read(InboxAction reader) {
@@ -199,6 +224,15 @@ final class Rows {
     private Row channel(Channel channel, int state, int content) {
         var row = list.found(rows(channel), state, content);
         return row != null ? row : buildChannel(channel, state, content);
+    }
+
+    private Row packet(Channel channel, int state, int message) {
+        var row = list.found(packetRows(channel), state, message);
+        return row != null ? row : buildPacket(channel, state, message);
+    }
+
+    private RowMap packetRows(Channel channel) {
+        return channel.packetRows(tick);
     }
 
     private Row inbox(InboxAction reader, int state, int inbox) {
@@ -227,7 +261,7 @@ final class Rows {
     }
 
     private RowMap rows(Channel channel) {
-        return tick == Ticks.ANY ? channel.rows() : channel.rows(tick);
+        return channel.rows(tick);
     }
 
     // Checks again under the lock, because building a row twice would consume event ids that
@@ -298,12 +332,10 @@ final class Rows {
             }
             var row = builder(-1, -1);
             var self = tables.shared(shared);
-            actions()
-                    .filter(i -> action(i) instanceof SharedAction<?>)
-                    .forEach(i -> {
-                        var key = new LocalCell.Key(i, -1, shared, -1);
-                        moves.add(row, new From(-1, -1, shared, 0), cells.reached(key, self, self));
-                    });
+            for (int action : aloneActions) {
+                var key = new LocalCell.Key(action, -1, shared, -1);
+                moves.add(row, new From(-1, -1, shared, 0), cells.reached(key, self, self));
+            }
             return journaled(Question.ALONE, shared, 0, 0, list.put(aloneRows, shared, 0, row));
         }
     }
@@ -351,6 +383,19 @@ final class Rows {
             deliveries.add(row, channel, state, content);
             var built = list.put(rows(channel), state, content, row);
             return journaled(Question.CHANNEL, channel.slot(), state, content, built);
+        }
+    }
+
+    Row buildPacket(Channel channel, int state, int message) {
+        synchronized (tables) {
+            var known = list.found(packetRows(channel), state, message);
+            if (known != null) {
+                return known;
+            }
+            var row = builder(channel.to(), channel.slot());
+            deliveries.addPacket(row, channel, state, message);
+            var built = list.put(packetRows(channel), state, message, row);
+            return journaled(Question.PACKET, channel.slot(), state, message, built);
         }
     }
 

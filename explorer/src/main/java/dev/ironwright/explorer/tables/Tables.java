@@ -11,6 +11,9 @@ import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.Channels;
+import dev.ironwright.explorer.rows.Moves;
+import dev.ironwright.explorer.rows.PacketBits;
+import dev.ironwright.explorer.rows.PacketNumbers;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
@@ -44,7 +47,7 @@ import java.util.stream.IntStream;
 /// channel in order of first use. An empty or unused channel has id 0.
 ///
 /// Cache hits take no lock. Missing entries are computed while synchronized on this object.
-public final class Tables {
+public final class Tables implements SlotValues {
 
     private final Instance instance;
     private final List<GlobalState> starts;
@@ -62,6 +65,7 @@ public final class Tables {
     private final @Nullable Environments environments;
     private final int firstChannel;
     private final Channels channels;
+    private final PacketBits packetBits;
     private final Transitions transitions;
     private final StepsPastLastTick stepsPastLastTick = new StepsPastLastTick(this);
 
@@ -115,7 +119,8 @@ public final class Tables {
         cells = new Cells(this, steps);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
-        channels = new Channels(instance, firstChannel, this::receives);
+        channels = new Channels(instance, firstChannel, optimizations.isEager(), this::receives);
+        packetBits = new PacketBits(channels, firstChannel);
         rows = new AllRows(this, cells, optimizations.threshold(RowList.MANY, 4));
         this.transitions = transitions.apply(this, ghosts);
     }
@@ -156,7 +161,8 @@ public final class Tables {
         return instance;
     }
 
-    Local local(int host) {
+    /// Returns the context that the actions of a host receive.
+    public Local local(int host) {
         return locals.get(host);
     }
 
@@ -240,21 +246,52 @@ public final class Tables {
 
     /// Returns the host state with the given id.
     public Object state(int host, int id) {
-        synchronized (this) {
-            return states.get(host).value(id);
-        }
+        return states.get(host).value(id);
     }
 
     /// Returns the shared variables with the given id.
     public Object shared(int id) {
-        synchronized (this) {
-            return shared.value(id);
-        }
+        return shared.value(id);
     }
 
     /// Returns the ghost variables with the given id.
     public Object ghost(int id) {
         return ghosts.value(id);
+    }
+
+    @Override
+    public Object value(int slot, int id) {
+        return slot <= ghostSlot() ? values(slot).value(id) : environment(id);
+    }
+
+    /// Returns the values of a host, or of the shared or ghost variables.
+    public Interner values(int slot) {
+        if (slot < hosts) {
+            return states.get(slot);
+        }
+        return slot == sharedSlot() ? shared : ghosts.values();
+    }
+
+    public PacketBits packetBits() {
+        return packetBits;
+    }
+
+    /// Converts a state in place if it is in bit form.
+    public void toIds(int[] state) {
+        if (packetBits.isBits(state)) {
+            synchronized (this) {
+                packetBits.toIds(state);
+            }
+        }
+    }
+
+    public PacketNumbers packetNumbers() {
+        return channels.numbers();
+    }
+
+    /// Returns the object through which all model code is called.
+    public ModelInvoker invoker() {
+        return steps;
     }
 
     public int ghostId(Object value) {
@@ -389,6 +426,21 @@ public final class Tables {
     /// Fills in the state after a transition.
     public void apply(int[] state, Row row, int transition, Arrival after) {
         transitions.apply(state, row, transition, after);
+    }
+
+    /// Fills in the state after a move.
+    public void apply(int[] state, Moves moves, int move, Arrival after) {
+        transitions.apply(state, moves, move, after);
+    }
+
+    /// Returns a channel's content after a bundle of messages is sent.
+    public int sending(Channel channel, int content, int bundle) {
+        return transitions.sending(channel, content, bundle);
+    }
+
+    /// Returns a channel's content after a deliverable message is received.
+    public int taking(Channel channel, int content, int message) {
+        return transitions.taking(channel, content, message);
     }
 
     /// The fingerprint of a state: the sum of one random word for each slot and id, modulo 2^64.

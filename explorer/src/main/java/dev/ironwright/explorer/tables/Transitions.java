@@ -1,7 +1,11 @@
 package dev.ironwright.explorer.tables;
 
 import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.rows.Bundle;
 import dev.ironwright.explorer.rows.Channel;
+import dev.ironwright.explorer.rows.DirectMoves;
+import dev.ironwright.explorer.rows.Moves;
+import dev.ironwright.explorer.rows.PacketBits;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Journal.Question;
 
@@ -11,11 +15,13 @@ class Transitions {
 
     private final Tables tables;
     private final Ghosts ghosts;
+    private final PacketBits bits;
     private final boolean observed;
 
     Transitions(Tables tables, Ghosts ghosts) {
         this.tables = tables;
         this.ghosts = ghosts;
+        bits = tables.packetBits();
         observed = tables.hasGhost();
     }
 
@@ -32,37 +38,45 @@ class Transitions {
         int end = first + 2 * code[first - 1];
         var channels = tables.channels();
         int firstChannel = tables.firstChannelSlot();
-        long change = 0;
+        boolean asBits = bits.isBits(state);
+        int rest = taken(state, row, transition);
+        long change =
+                row.consumed < 0
+                        ? 0
+                        : channels[row.channel - firstChannel].change(state[row.channel], rest);
         for (int at = first; at < end; at += 2) {
             int slot = code[at];
-            int before = slot == row.channel ? taken(state, row, transition) : state[slot];
+            int before = slot == row.channel && rest >= 0 ? rest : state[slot];
             var channel = channels[slot - firstChannel];
-            int after = sending(channel, before, code[at + 1]);
-            if (after != before) {
-                change += channel.change(before, after);
-            }
+            change +=
+                    asBits
+                            ? bits.changeBySending(state, channel, code[at + 1])
+                            : channel.change(before, sending(channel, before, code[at + 1]));
         }
         return observed
                 ? change + ghosts.change(state[tables.ghostSlot()], row.events[transition])
                 : change;
     }
 
-    /// Returns the content of the input channel after the delivery.
-    private static int taken(int[] state, Row row, int transition) {
-        int rest = row.code[row.start[transition] + Row.CHANNEL];
-        return rest < 0 ? state[row.channel] : rest;
+    /// Returns the content of the input channel after the delivery, or -1 if it is unchanged.
+    private int taken(int[] state, Row row, int transition) {
+        return row.consumed < 0
+                ? row.code[row.start[transition] + Row.CHANNEL]
+                : taking(tables.channelAt(row.channel), state[row.channel], row.consumed);
     }
 
     /// Fills in the state after a transition.
     void apply(int[] state, Row row, int transition, Arrival after) {
-        after.from(state, tables.slots());
+        boolean asBits = bits.isBits(state);
+        after.from(state, asBits ? bits.slots() : tables.slots());
         int at = row.start[transition];
         var code = row.code;
         if (code[at + Row.HOST] >= 0) {
             after.write(row.host, code[at + Row.HOST]);
         }
-        if (code[at + Row.CHANNEL] >= 0) {
-            after.write(row.channel, code[at + Row.CHANNEL]);
+        int rest = taken(state, row, transition);
+        if (rest >= 0) {
+            after.write(row.channel, rest);
         }
         if (code[at + Row.SHARED] >= 0) {
             after.write(row.other, code[at + Row.SHARED]);
@@ -73,8 +87,12 @@ class Transitions {
         int sends = code[at + Row.SENDS];
         for (int i = 0, place = at + Row.SENDS + 1; i < sends; i++, place += 2) {
             int slot = code[place];
-            after.write(
-                    slot, sending(tables.channelAt(slot), after.state()[slot], code[place + 1]));
+            var channel = tables.channelAt(slot);
+            if (!asBits) {
+                after.write(slot, sending(channel, after.state()[slot], code[place + 1]));
+            } else if (bits.send(after.state(), channel, code[place + 1])) {
+                after.markChanged(slot);
+            }
         }
         if (observed) {
             after.write(
@@ -84,11 +102,43 @@ class Transitions {
         after.by(row.events[transition]);
     }
 
-    int sending(Channel channel, int content, int bundle) {
-        int known = channel.afterSending(content, bundle);
-        if (known != PairMap.ABSENT) {
-            return known;
+    /// Fills in the state after a move.
+    final void apply(int[] state, Moves moves, int move, Arrival after) {
+        if (moves instanceof Bundle rows) {
+            apply(state, rows.rowAt(move), rows.transition(move), after);
+        } else {
+            var direct = (DirectMoves) moves;
+            after.from(state, tables.slots());
+            for (int i = 0; i < direct.writes(move); i++) {
+                after.write(direct.slot(move, i), direct.id(move, i));
+            }
         }
+    }
+
+    final int taking(Channel channel, int content, int message) {
+        int known = channel.afterTaking(content, message);
+        return known != PairMap.ABSENT ? known : computeTaking(channel, content, message);
+    }
+
+    private int computeTaking(Channel channel, int content, int message) {
+        synchronized (tables) {
+            int known = channel.afterTaking(content, message);
+            if (known != PairMap.ABSENT) {
+                return known;
+            }
+            int id = channel.computeAfterTaking(content, message);
+            tables.journal()
+                    .found(Question.TAKEN, channel.slot(), content, message, channel.word(id));
+            return id;
+        }
+    }
+
+    final int sending(Channel channel, int content, int bundle) {
+        int known = channel.afterSending(content, bundle);
+        return known != PairMap.ABSENT ? known : computeSending(channel, content, bundle);
+    }
+
+    private int computeSending(Channel channel, int content, int bundle) {
         synchronized (tables) {
             int again = channel.afterSending(content, bundle);
             if (again != PairMap.ABSENT) {

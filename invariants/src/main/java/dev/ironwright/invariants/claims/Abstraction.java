@@ -1,22 +1,38 @@
 package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.GrowingArray;
 import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.ids.TupleMap;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Mistake;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /// The abstraction function of a refinement: maps protocol states to ids of specification
 /// states. Results are cached by the parts of the state that the function reads.
 final class Abstraction {
+
+    /// The size limit of the cache in 32-bit words, if the heap is large enough.
+    private static final int MAX_CACHE = 1 << 25;
+
+    /// The usual maximum length of a key.
+    private static final int KEY_LENGTH = 12;
+
+    /// A state is looked up once for each step that reaches it, so this ratio is low.
+    private static final int MIN_LOOKUPS_PER_MISS = 16;
 
     private final Tables tables;
     private final StateEquivalence equivalence;
@@ -24,10 +40,19 @@ final class Abstraction {
     private final List<ObservedPart> places = new ArrayList<>();
     private final List<Integer> stateComponents;
     private final PairMap folds = new PairMap();
-    private final PairMap known = new PairMap();
-    private final Map<Object, Integer> ids = new HashMap<>();
-    private final List<Object> values = new ArrayList<>();
-    private Consumer<int[]> onComputed = _ -> {};
+    private final TupleMap known;
+    private final SearchMemo searches;
+    private final boolean readsChannels;
+    private final LongAdder evaluations = new LongAdder();
+    private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
+    private final GrowingArray<Object> values = new GrowingArray<>();
+
+    /// Whether the function reads each slot that is not a channel.
+    private final boolean[] readsSlot;
+
+    private final HitRate hits;
+
+    private @Nullable Consumer<int[]> onComputed;
 
     Abstraction(Tables tables, ObservedParts all, ClaimType type) {
         this.tables = tables;
@@ -49,6 +74,17 @@ final class Abstraction {
             }
             places.add(there.getFirst());
         }
+        readsSlot = new boolean[tables.firstChannelSlot()];
+        for (int slot = 0; slot < readsSlot.length; slot++) {
+            for (var part : places) {
+                readsSlot[slot] |= part.reads(slot);
+            }
+        }
+        readsChannels = ClaimTuples.readsChannels(type);
+        searches = new SearchMemo(tables, type, places);
+        hits = new HitRate(tables.optimizations(), MIN_LOOKUPS_PER_MISS);
+        int size = (int) Math.min(MAX_CACHE, Runtime.getRuntime().maxMemory() / 64);
+        known = new TupleMap(tables.optimizations().isEager() ? 256 : size);
     }
 
     /// Registers a listener that receives the state on each cache miss.
@@ -67,11 +103,73 @@ final class Abstraction {
 
     /// Returns the id of the abstract state.
     int of(int[] state) {
-        int folded = view(state);
-        int id = known.get(folded, 0);
-        return id == PairMap.ABSENT || !tables.optimizations().enabled()
-                ? compute(folded, state)
-                : id;
+        return of(state, null);
+    }
+
+    /// Like [#of(int[])], for a state that may have temporary ids.
+    int after(Arrival step, SlotValues decoder) {
+        int id = step.memo().get(this);
+        if (id < 0) {
+            id = isDirect(decoder) ? direct(step.state(), decoder) : of(step.state(), step);
+            step.memo().put(this, id);
+        }
+        return id;
+    }
+
+    /// Like [#after], for the predecessor.
+    int before(Arrival step, SlotValues decoder) {
+        var memo = step.memoBefore();
+        int id = memo.get(this);
+        if (id < 0) {
+            id = in(Objects.requireNonNull(step.before()), decoder);
+            memo.put(this, id);
+        }
+        return id;
+    }
+
+    /// Like [#of(int[])], for a state that may have temporary ids.
+    int in(int[] state, SlotValues decoder) {
+        return isDirect(decoder) ? direct(state, decoder) : of(state);
+    }
+
+    private boolean isDirect(SlotValues decoder) {
+        for (int slot = 0; slot < readsSlot.length; slot++) {
+            if (readsSlot[slot] && decoder.isDirect(slot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int direct(int[] state, SlotValues decoder) {
+        return id(countAndEvaluate(SearchMemo.values(places, state, state, decoder)));
+    }
+
+    /// Once the inputs rarely repeat, the cache of searches replaces that of entire inputs.
+    ///
+    /// @param arrival holds the packets of the state, if it is not null
+    private int of(int[] state, @Nullable Arrival arrival) {
+        if (hits.isLow() && searches.isUseful() && onComputed == null) {
+            return searches.evaluate(state, state, arrival, this::countAndEvaluate, this::id);
+        }
+        var key = new TupleMap.Key(KEY_LENGTH);
+        for (var part : places) {
+            part.addKey(state, key);
+        }
+        hits.countLookup();
+        int cached = known.get(key);
+        if (cached != PairMap.ABSENT && tables.optimizations().enabled()) {
+            return cached;
+        }
+        hits.countMiss();
+        int id = id(evaluate(SearchMemo.values(places, state, state, tables)));
+        if (known.put(key, id)) {
+            evaluations.increment();
+            if (onComputed != null) {
+                onComputed.accept(state);
+            }
+        }
+        return id;
     }
 
     private int fold(int folded, int view) {
@@ -89,64 +187,48 @@ final class Abstraction {
         }
     }
 
-    private int compute(int folded, int[] state) {
-        synchronized (tables) {
-            int again = known.get(folded, 0);
-            if (again != PairMap.ABSENT && tables.optimizations().enabled()) {
-                return again;
-            }
-            var refinement = refinement(state);
-            var value =
-                    evaluator.answer(
-                            refinement,
-                            "abstraction",
-                            () ->
-                                    Objects.requireNonNull(
-                                            refinement.abstraction(),
-                                            "abstraction() returned null"));
-            Integer id = ids.putIfAbsent(equivalence.wrap(value), values.size());
-            if (id == null) {
-                id = values.size();
-                values.add(value);
-            }
-            if (again == PairMap.ABSENT) {
-                known.put(folded, 0, id);
-                onComputed.accept(state.clone());
-            }
-            return id;
-        }
+    private Object countAndEvaluate(List<List<?>> tuple) {
+        evaluations.increment();
+        return evaluate(tuple);
+    }
+
+    private Object evaluate(List<List<?>> tuple) {
+        var refinement = (Refinement<?>) evaluator.only(tuple);
+        return evaluator.answer(
+                refinement,
+                "abstraction",
+                () ->
+                        Objects.requireNonNull(
+                                refinement.abstraction(), "abstraction() returned null"));
+    }
+
+    private int id(Object value) {
+        var key = equivalence.wrap(value);
+        var id = ids.get(key);
+        return id != null ? id : intern(key, value);
+    }
+
+    private synchronized int intern(Object key, Object value) {
+        return ids.computeIfAbsent(key, _ -> values.add(value));
     }
 
     /// Instantiates the refinement's record with the values of a state.
-    Refinement<?> refinement(int[] state) {
-        synchronized (tables) {
-            var tuple = new ArrayList<List<?>>();
-            for (var part : places) {
-                tuple.add(List.of(part.value(part.view(state, state))));
-            }
-            return (Refinement<?>) evaluator.only(tuple);
-        }
+    Refinement<?> refinement(int[] state, SlotValues decoder) {
+        return (Refinement<?>) evaluator.only(SearchMemo.values(places, state, state, decoder));
     }
 
     /// Returns the abstract state with this id.
     Object value(int id) {
-        synchronized (tables) {
-            return values.get(id);
-        }
+        return values.get(id);
     }
 
     /// Returns true if the abstract state may depend on this slot.
     boolean reads(int slot) {
-        for (var part : places) {
-            if (part.reads(slot)) {
-                return true;
-            }
-        }
-        return false;
+        return slot < readsSlot.length ? readsSlot[slot] : readsChannels;
     }
 
     /// Returns the number of distinct inputs evaluated.
     long evaluations() {
-        return known.size();
+        return evaluations.sum();
     }
 }

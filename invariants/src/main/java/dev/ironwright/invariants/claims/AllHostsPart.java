@@ -1,7 +1,11 @@
 package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.ids.TupleMap;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Part;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +23,8 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
     @Override
     public int view(int[] before, int[] state) {
         int folded = 0;
-        for (int host : hosts) {
+        for (int i = 0; i < hosts.size(); i++) {
+            int host = hosts.get(i);
             int known = folds.get(folded, state[host]);
             folded = known == PairMap.ABSENT ? computeFold(folded, state[host]) : known;
         }
@@ -52,6 +57,23 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
                 .toList();
     }
 
+    @Override
+    public Object valueIn(int[] before, int[] state, SlotValues slots) {
+        var all = new Object[hosts.size()];
+        for (int i = 0; i < all.length; i++) {
+            int host = hosts.get(i);
+            all[i] = new At<>(tables.instance().hosts().get(host), slots.value(host, state[host]));
+        }
+        return List.of(all);
+    }
+
+    @Override
+    public void addKey(int[] state, TupleMap.Key into) {
+        for (int host : hosts) {
+            into.add(state[host]);
+        }
+    }
+
     private int[] statesOf(int view) {
         synchronized (tables) {
             return views.get(view);
@@ -60,7 +82,11 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
 
     @Override
     public boolean reads(int slot) {
-        return hosts.contains(slot);
+        // The hosts of a role are usually consecutive.
+        return !hosts.isEmpty()
+                && slot >= hosts.getFirst()
+                && slot <= hosts.getLast()
+                && hosts.contains(slot);
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.Arrays;
 /// causes the check to be repeated.
 final class BitMatrix {
 
+    private static final long[] NONE = {};
+
     private final int most;
 
     /// Indexed by the first id, with one bit for each second id.
@@ -25,6 +27,13 @@ final class BitMatrix {
         var all = rows;
         var words = row < all.length ? all[row] : null;
         return words != null && word < words.length && (words[word] >>> bit & 1) != 0;
+    }
+
+    /// Returns the bits of a row, without trailing zeros. The array must not be modified.
+    long[] row(int row) {
+        var all = rows;
+        var words = row < all.length ? all[row] : null;
+        return words == null ? NONE : words;
     }
 
     void add(int row, int bit) {

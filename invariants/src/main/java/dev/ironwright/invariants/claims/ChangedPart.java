@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Part;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +40,12 @@ record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
     @Override
     public Object value(int element) {
         var pair = pairOf(element);
-        return new Change<>(
-                id(),
-                ObservedPart.valueOf(tables, slot, pair[0]),
-                ObservedPart.valueOf(tables, slot, pair[1]));
+        return new Change<>(id(), tables.value(slot, pair[0]), tables.value(slot, pair[1]));
+    }
+
+    @Override
+    public Object valueIn(int[] before, int[] state, SlotValues slots) {
+        return new Change<>(id(), slots.value(slot, before[slot]), slots.value(slot, state[slot]));
     }
 
     private int[] pairOf(int element) {

@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.claims;
 
-import com.google.common.collect.Lists;
-
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
@@ -19,20 +17,19 @@ import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.protocols.model.UsualCause;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Constructor;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -47,7 +44,12 @@ public final class ClaimEvaluator {
     private final Constructor<? extends Claim> constructor;
     private final List<Integer> stateComponents;
     private final List<List<?>> domains;
-    private final AtomicLong evaluated = new AtomicLong();
+    private final String method;
+
+    /// The values of each component; state-dependent components have none.
+    private final Object[][] constants;
+
+    private final LongAdder evaluated = new LongAdder();
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile @Nullable Consumer<Evaluation> onEvaluation;
     private volatile @Nullable Long deadline;
@@ -58,8 +60,7 @@ public final class ClaimEvaluator {
     private final Linearizability histories = new Linearizability();
 
     /// The number of evaluations in which each named premise was true.
-    private final Map<String, LongAdder> premises =
-            Collections.synchronizedMap(new LinkedHashMap<>());
+    private volatile Map<String, LongAdder> premises = Map.of();
 
     public ClaimEvaluator(Tables tables, ClaimType type) {
         this(tables, type, domains(tables, type));
@@ -70,7 +71,9 @@ public final class ClaimEvaluator {
         this.tables = tables;
         this.type = type;
         this.domains = List.copyOf(domains);
+        constants = domains.stream().map(List::toArray).toArray(Object[][]::new);
         constructor = Records.constructor(type.record());
+        method = type.witness().isPresent() ? "witness" : "holds";
         stateComponents =
                 IntStream.range(0, type.components().size())
                         .filter(i -> type.components().get(i) instanceof Component.OfState)
@@ -137,7 +140,7 @@ public final class ClaimEvaluator {
     }
 
     long evaluations() {
-        return evaluated.get();
+        return evaluated.sum();
     }
 
     /// Returns the first tuple that violates the claim or, for a goal, satisfies it.
@@ -146,80 +149,180 @@ public final class ClaimEvaluator {
     /// @param candidates the possible witnesses, if the claim is existential
     /// @throws SlowClaimException if the deadline passes
     Optional<Claim> firstFailure(List<List<?>> values, List<?> candidates) {
-        for (var tuple : Lists.cartesianProduct(ranges(values))) {
-            checkDeadline();
-            var claim = claim(tuple);
-            evaluated.incrementAndGet();
-            boolean fails = fails(claim, candidates);
-            var listener = onEvaluation;
-            if (listener != null) {
-                listener.accept(new Evaluation(claim, candidates, fails));
+        return Optional.ofNullable(firstFailure(ranges(values), candidates));
+    }
+
+    /// Like [#firstFailure(List, List)], but returns null if all tuples hold.
+    ///
+    /// @param ranges a result of [#newRanges], completed with the state-dependent values
+    @Nullable Claim firstFailure(Object[][] ranges, List<?> candidates) {
+        var indexes = new int[ranges.length];
+        var tuple = new Object[ranges.length];
+        var watch = tables.invoker().watch();
+        int count = 0;
+        try {
+            for (boolean more = first(ranges, tuple); more; more = next(ranges, indexes, tuple)) {
+                checkDeadline();
+                watch.enter(type.record(), method);
+                var claim = construct(tuple);
+                count++;
+                boolean fails = evaluate(claim, candidates);
+                var listener = onEvaluation;
+                if (listener != null) {
+                    listener.accept(new Evaluation(claim, candidates, fails));
+                }
+                if (fails) {
+                    failed.set(true);
+                    return claim;
+                }
             }
-            if (fails) {
-                failed.set(true);
-                return Optional.of(claim);
+            return null;
+        } finally {
+            watch.leave();
+            evaluated.add(count);
+        }
+    }
+
+    /// Fills in the first tuple. Returns false if there is none.
+    private static boolean first(Object[][] ranges, Object[] tuple) {
+        for (int i = 0; i < ranges.length; i++) {
+            if (ranges[i].length == 0) {
+                return false;
+            }
+            tuple[i] = ranges[i][0];
+        }
+        return true;
+    }
+
+    /// Advances to the next tuple in lexicographic order. Returns false after the last.
+    private static boolean next(Object[][] ranges, int[] indexes, Object[] tuple) {
+        for (int i = ranges.length - 1; i >= 0; i--) {
+            if (ranges[i].length > 1) {
+                indexes[i] = indexes[i] + 1 == ranges[i].length ? 0 : indexes[i] + 1;
+                tuple[i] = ranges[i][indexes[i]];
+                if (indexes[i] != 0) {
+                    return true;
+                }
             }
         }
-        return Optional.empty();
+        return false;
     }
 
     /// Reports every tuple that violates the claim.
     void failures(List<List<?>> values, List<?> candidates, Consumer<FalseTuple> into) {
-        for (var tuple : Lists.cartesianProduct(ranges(values))) {
-            var claim = claim(tuple);
-            evaluated.incrementAndGet();
+        failures(ranges(values), candidates, into);
+    }
+
+    void failures(Object[][] ranges, List<?> candidates, Consumer<FalseTuple> into) {
+        var indexes = new int[ranges.length];
+        var tuple = new Object[ranges.length];
+        for (boolean more = first(ranges, tuple); more; more = next(ranges, indexes, tuple)) {
+            var claim = instantiate(tuple);
+            evaluated.increment();
             if (fails(claim, candidates)) {
                 into.accept(new FalseTuple(claim, candidates));
             }
         }
     }
 
-    private List<List<?>> ranges(List<List<?>> values) {
-        var ranges = new ArrayList<List<?>>(domains);
+    /// Returns the values of each component, with none for those that depend on the state.
+    Object[][] newRanges() {
+        var ranges = new Object[constants.length][];
+        System.arraycopy(constants, 0, ranges, 0, ranges.length);
+        return ranges;
+    }
+
+    private Object[][] ranges(List<List<?>> values) {
+        var ranges = newRanges();
         for (int i = 0; i < values.size(); i++) {
-            ranges.set(stateComponents.get(i), values.get(i));
+            ranges[stateComponents.get(i)] = values.get(i).toArray();
         }
         return ranges;
     }
 
     /// Returns the number of evaluations in which each named premise was true.
     Map<String, Long> premises() {
-        synchronized (premises) {
-            var counts = new LinkedHashMap<String, Long>();
-            premises.forEach((name, count) -> counts.put(name, count.sum()));
-            return counts;
-        }
+        var counts = new LinkedHashMap<String, Long>();
+        premises.forEach((name, count) -> counts.put(name, count.sum()));
+        return counts;
+    }
+
+    private LongAdder premise(String name) {
+        var known = premises.get(name);
+        return known != null ? known : newPremise(name);
+    }
+
+    private synchronized LongAdder newPremise(String name) {
+        var more = new LinkedHashMap<>(premises);
+        var count = more.computeIfAbsent(name, _ -> new LongAdder());
+        premises = more;
+        return count;
     }
 
     /// Instantiates a claim that has exactly one tuple.
     ///
     /// @param values the value of each state-dependent component
     Claim only(List<List<?>> values) {
-        return claim(Lists.cartesianProduct(ranges(values)).getFirst());
+        var ranges = ranges(values);
+        var tuple = new Object[ranges.length];
+        Arrays.setAll(tuple, i -> ranges[i][0]);
+        return instantiate(tuple);
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
     public <T> T answer(Claim claim, String method, Supplier<T> code) {
-        return tables.ask(
-                type.record(), method, code, thrown -> threw(claim.toString(), method, thrown));
+        return tables.invoker()
+                .ask(
+                        type.record(),
+                        method,
+                        code,
+                        thrown -> threw(claim.toString(), method, thrown));
     }
 
     /// Instantiates the claim's record from one value per component.
     public Claim claim(List<?> tuple) {
-        return tables.ask(
-                type.record(),
-                type.name(),
-                () -> Records.construct(constructor, tuple.toArray()),
-                thrown -> threw(type.name() + tuple, type.name(), thrown));
+        return instantiate(tuple.toArray());
+    }
+
+    private Claim instantiate(Object[] tuple) {
+        var watch = tables.invoker().watch();
+        watch.enter(type.record(), type.name());
+        try {
+            return construct(tuple);
+        } finally {
+            watch.leave();
+        }
+    }
+
+    private Claim construct(Object[] tuple) {
+        try {
+            return Records.construct(constructor, tuple);
+        } catch (MistakeException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            throw new MistakeException(
+                    threw(type.name() + Arrays.asList(tuple), type.name(), e), e);
+        }
     }
 
     boolean fails(Claim claim, List<?> candidates) {
-        var method = type.witness().isPresent() ? "witness" : "holds";
-        return tables.ask(
-                type.record(),
-                method,
-                () -> answer(claim, candidates),
-                thrown -> threw(claim.toString(), method, thrown));
+        var watch = tables.invoker().watch();
+        watch.enter(type.record(), method);
+        try {
+            return evaluate(claim, candidates);
+        } finally {
+            watch.leave();
+        }
+    }
+
+    private boolean evaluate(Claim claim, List<?> candidates) {
+        try {
+            return answer(claim, candidates);
+        } catch (MistakeException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
+            throw new MistakeException(threw(claim.toString(), method, e), e);
+        }
     }
 
     private boolean answer(Claim claim, List<?> candidates) {
@@ -249,7 +352,7 @@ public final class ClaimEvaluator {
         for (var part : parts) {
             boolean applies = part.applies();
             if (part.premise().isPresent()) {
-                premises.computeIfAbsent(part.name(), _ -> new LongAdder()).add(applies ? 1 : 0);
+                premise(part.name()).add(applies ? 1 : 0);
             }
             if (applies && !part.conclusion().getAsBoolean()) {
                 return false;

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.tables.Tables;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,6 +44,9 @@ final class ClaimGroup implements StateCheck {
     private final GroupCachePolicy memory;
     private final @Nullable PassingPairs pairs;
 
+    /// Evaluates a group with a single lookup once its cache has proved useless.
+    private @Nullable SearchMemo searches;
+
     /// @param places the parts that the state-dependent components range over
     /// @param twice the parts that several components of one tuple range over
     /// @param candidates the source of witness candidates, if the claim is existential
@@ -75,6 +79,9 @@ final class ClaimGroup implements StateCheck {
     void assign(ClaimEvaluator evaluator, List<ObservedPart> placeOfComponent) {
         inPairs &= placeOfComponent.size() == 2;
         tuples.assign(evaluator, placeOfComponent);
+        if (singleLookup && searches == null) {
+            searches = new SearchMemo(tables, evaluator.type(), places);
+        }
     }
 
     /// Returns the parts that the result depends on.
@@ -118,8 +125,12 @@ final class ClaimGroup implements StateCheck {
     }
 
     private boolean hasNoTuple(int[] state) {
-        return places.stream()
-                .anyMatch(place -> place.many() && place.empty(place.view(state, state)));
+        for (var place : places) {
+            if (place.many() && place.empty(place.view(state, state))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Returns true if the result depends only on this host's state.
@@ -179,6 +190,9 @@ final class ClaimGroup implements StateCheck {
             memory.countLookup();
             return true;
         }
+        if (singleLookup && memory.isUseless()) {
+            return evaluate && holdsWithoutCache(before, state);
+        }
         if (singleLookup || !places.getFirst().many()) {
             return holds(0, 0, before, state, evaluate);
         }
@@ -189,6 +203,18 @@ final class ClaimGroup implements StateCheck {
             }
         }
         return true;
+    }
+
+    private boolean holdsWithoutCache(int[] before, int[] state) {
+        var chosen = tuples.candidates(before, state);
+        return Objects.requireNonNull(searches)
+                        .evaluate(
+                                before,
+                                state,
+                                null,
+                                values -> tuples.holds(values, chosen),
+                                holds -> holds ? 1 : 0)
+                == 1;
     }
 
     /// Checks the tuples that contain one element of one part.

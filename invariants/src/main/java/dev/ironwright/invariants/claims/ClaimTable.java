@@ -7,6 +7,8 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.ClaimType;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,18 +31,26 @@ final class ClaimTable {
     private final Tables tables;
     private final List<Part> parts;
     private final ClaimGrouping grouping;
+    private final List<ClaimTuples> tuples;
+    private final List<PacketClaim> overPackets = new ArrayList<>();
     private final Map<ObservedPart, Dependents> dependentsOfParts = new LinkedHashMap<>();
     private final ObservedParts places;
     private volatile Index index =
-            new Index(-1, new ClaimGroup[0], new Dependents[0][], new HostGroups[0]);
+            new Index(-1, new ClaimGroup[0], new Dependents[0][], new HostGroups[0], null);
 
     /// An index from state-vector slots to claim groups. It is rebuilt when a channel first
     /// carries a new message type.
     ///
     /// @param bySlot the groups that read each slot
     /// @param byHost the groups that read each host
+    /// @param packets the checks for the claims that are not in groups, if there are any
     @SuppressWarnings("ArrayRecordComponent")
-    private record Index(int kinds, ClaimGroup[] all, Dependents[][] bySlot, HostGroups[] byHost) {}
+    private record Index(
+            int kinds,
+            ClaimGroup[] all,
+            Dependents[][] bySlot,
+            HostGroups[] byHost,
+            @Nullable PacketChecks packets) {}
 
     /// A part of the state, and the claim groups to check when it changes.
     private static final class Dependents {
@@ -100,7 +111,14 @@ final class ClaimTable {
         this.tables = tables;
         this.parts = parts;
         this.places = places;
-        grouping = new ClaimGrouping(tables, places, parts);
+        tuples = parts.stream().map(part -> new ClaimTuples(tables, places, part)).toList();
+        var grouped = new ArrayList<Part>();
+        for (var part : parts) {
+            PacketClaim.of(part.evaluator)
+                    .filter(_ -> tables.optimizations().enabled())
+                    .ifPresentOrElse(overPackets::add, () -> grouped.add(part));
+        }
+        grouping = new ClaimGrouping(tables, places, grouped);
     }
 
     /// Returns a table for the conjunction of the claims, which needs fewer lookups.
@@ -148,7 +166,7 @@ final class ClaimTable {
                 }
             }
         }
-        return true;
+        return current.packets == null || current.packets.stillHold(state, before);
     }
 
     /// Checks the claim with a time limit.
@@ -178,7 +196,7 @@ final class ClaimTable {
                 return false;
             }
         }
-        return true;
+        return current.packets == null || current.packets.stillHold(state, before);
     }
 
     private static boolean stillHolds(
@@ -193,12 +211,13 @@ final class ClaimTable {
 
     /// Checks all tuples of a step, assuming nothing about earlier states.
     boolean allHold(int[] before, int[] state) {
-        for (var group : index().all) {
+        var current = index();
+        for (var group : current.all) {
             if (!group.allHold(before, state)) {
                 return false;
             }
         }
-        return true;
+        return current.packets == null || current.packets.allHold(Arrival.at(state));
     }
 
     /// Returns true if the cache shows that the claim holds for a stuttering step.
@@ -224,10 +243,15 @@ final class ClaimTable {
     /// Returns all failing tuples, sorted by printed form.
     List<FalseTuple> failures(int[] before, int[] state) {
         var all = new LinkedHashMap<Claim, FalseTuple>();
-        for (var group : index().all) {
+        Consumer<FalseTuple> into = each -> all.putIfAbsent(each.claim(), each);
+        var current = index();
+        for (var group : current.all) {
             if (!group.allHold(before, state)) {
-                group.failures(before, state, each -> all.putIfAbsent(each.claim(), each));
+                group.failures(before, state, into);
             }
+        }
+        if (current.packets != null && !current.packets.allHold(Arrival.at(state))) {
+            tuples.forEach(each -> each.failures(before, state, into));
         }
         return all.values().stream()
                 .sorted(Comparator.comparing(each -> each.claim().toString()))
@@ -236,11 +260,19 @@ final class ClaimTable {
 
     /// Evaluates every tuple, bypassing the cache, and returns true if all hold.
     boolean holdsUncached(int[] state) {
-        var failing = new ArrayList<FalseTuple>();
-        for (var group : index().all) {
-            group.failures(state, state, failing::add);
-        }
-        return failing.isEmpty();
+        return tuples.stream().allMatch(each -> each.holds(state, state, tables));
+    }
+
+    /// Returns the uncached evaluation of the first claim of this table.
+    ClaimTuples uncached() {
+        return tuples.getFirst();
+    }
+
+    /// Returns true if the first claim needs the id of a channel's content, rather than only a
+    /// [dev.ironwright.explorer.rows.PacketSet].
+    boolean readsContents() {
+        return uncached().readsChannels()
+                && (overPackets.isEmpty() || overPackets.getFirst().readsContents());
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
@@ -281,7 +313,11 @@ final class ClaimTable {
                 known.add(there);
             });
             var bySlot = bySlot(fresh);
-            index = new Index(kinds, together(index.all, more), bySlot, byHost(bySlot));
+            var packets =
+                    index.packets == null && !overPackets.isEmpty()
+                            ? new PacketChecks(tables, places, overPackets)
+                            : index.packets;
+            index = new Index(kinds, together(index.all, more), bySlot, byHost(bySlot), packets);
             return index;
         }
     }

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
@@ -14,6 +15,7 @@ import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Mistake;
@@ -132,6 +134,37 @@ public final class Claims implements Monitor {
         synchronized (tables) {
             symmetryCheck.forEach(Runnable::run);
         }
+    }
+
+    @Override
+    public boolean supportsDirect() {
+        return true;
+    }
+
+    /// Goals that have been reached are not evaluated again.
+    @Override
+    public boolean supportsBits() {
+        var reached =
+                IntStream.range(0, goals.length)
+                        .filter(goal -> (met.get() >>> goal & 1) != 0)
+                        .mapToObj(goal -> goals[goal])
+                        .toList();
+        return Stream.of(all)
+                .filter(claim -> !claim.type().is(Temporal.class) && !reached.contains(claim))
+                .noneMatch(ClaimTable::readsContents);
+    }
+
+    @Override
+    public Monitor direct(SlotValues values) {
+        return new DirectClaims(tables, this, values);
+    }
+
+    ClaimTable table(int claim) {
+        return all[claim];
+    }
+
+    @Nullable RefinementTable refinement(int claim) {
+        return refinements.get(claim);
     }
 
     @Override
@@ -298,8 +331,8 @@ public final class Claims implements Monitor {
     }
 
     @Override
-    public boolean knownRight(int context, int event) {
-        return contexts.knownToHold(context, event);
+    public long[] rightEvents(int context) {
+        return contexts.knownToHold(context);
     }
 
     @Override
@@ -327,10 +360,15 @@ public final class Claims implements Monitor {
                 now |= 1L << goal;
             }
         }
-        if (now != 0) {
-            met.accumulateAndGet(now, (sofar, found) -> sofar | found);
-        }
+        recordGoals(now);
         return now;
+    }
+
+    /// Marks the goals in a bit set as reached.
+    void recordGoals(long reached) {
+        if (reached != 0) {
+            met.accumulateAndGet(reached, (sofar, found) -> sofar | found);
+        }
     }
 
     @Override
@@ -338,7 +376,8 @@ public final class Claims implements Monitor {
         return goals[goal].met(state);
     }
 
-    private long openGoals() {
+    /// Returns the goals that have not been reached, as a bit set.
+    long openGoals() {
         long every = goals.length == MAX_GOALS ? -1L : (1L << goals.length) - 1;
         return every & ~met.get();
     }

@@ -1,5 +1,9 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.ids.TupleMap;
+import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.protocols.Part;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +41,16 @@ record CollectionPart(
         var value = together.apply(parts.values(element));
         latest.put(element, value);
         return value;
+    }
+
+    @Override
+    public Object valueIn(int[] before, int[] state, SlotValues slots) {
+        return together.apply((List<?>) parts.valueIn(before, state, slots));
+    }
+
+    @Override
+    public void addKey(int[] state, TupleMap.Key into) {
+        parts.addKey(state, into);
     }
 
     @Override

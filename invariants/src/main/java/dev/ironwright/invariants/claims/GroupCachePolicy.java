@@ -1,12 +1,13 @@
 package dev.ironwright.invariants.claims;
 
-import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.tables.Tables;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Chooses the cache keys of a [ClaimGroup]: entire values at first, then only the fields that
 /// its claims read, if the hit rate is low.
@@ -20,6 +21,12 @@ final class GroupCachePolicy {
 
     /// The ratio of lookups to evaluations above which the cache counts as effective.
     private static final int GOOD_HIT_RATIO = 64;
+
+    /// Claims over two values are cheaper to evaluate for up to this many pairs than to track.
+    private static final int FEW_PAIRS = 1 << 18;
+
+    /// The ratio below which evaluating without the cache, and so without the lock, is faster.
+    private static final int MIN_HIT_RATIO = 4;
 
     /// The number of entries at which the cache is cleared.
     private static final int MAX_ENTRIES = 1 << 20;
@@ -35,9 +42,20 @@ final class GroupCachePolicy {
     private @Nullable GroupReadTracker reading;
     private boolean unreadable;
     private final boolean aboutSteps;
+
+    /// The slots of the two values that the claims read; empty if they read more.
+    private final int[] pair;
+
+    /// The number of cache misses at which read tracking is considered next.
+    private int many;
+
+    /// The number of leading slots of a state that the claims can read.
+    private final int slotsRead;
+
     private volatile boolean counting;
     private int evaluations;
     private int lookups;
+    private final HitRate hits;
     private volatile GroupResultCache verdicts;
 
     /// The arguments and result of a claim evaluation, retained for replay with read tracking.
@@ -52,10 +70,24 @@ final class GroupCachePolicy {
         this.places = places;
         this.tuples = tuples;
         this.source = source;
+        hits = new HitRate(tables.optimizations(), MIN_HIT_RATIO);
         aboutSteps = places.stream().anyMatch(ChangedPart.class::isInstance);
         unreadable =
                 tables.width() > MAX_STATE_WIDTH
                         || places.stream().mapToInt(GroupCachePolicy::values).sum() < 2;
+        boolean readsChannels = places.stream().anyMatch(part -> part.madeOf().isEmpty());
+        var slots =
+                places.stream()
+                        .flatMap(part -> part.madeOf().stream())
+                        .mapToInt(ObservedPart.Part::slot)
+                        .toArray();
+        boolean isPair =
+                !readsChannels
+                        && slots.length == 2
+                        && IntStream.of(slots).allMatch(slot -> slot <= tables.ghostSlot());
+        many = source.many();
+        pair = isPair && many == ObservedParts.MANY ? slots : new int[0];
+        slotsRead = readsChannels ? tables.width() : tables.firstChannelSlot();
         verdicts = byViews();
     }
 
@@ -79,9 +111,15 @@ final class GroupCachePolicy {
 
     /// Counts a cache lookup. Not synchronized, because an approximate count is sufficient.
     void countLookup() {
+        hits.countLookup();
         if (counting) {
             lookups++;
         }
+    }
+
+    /// Returns true if the cache misses too often, and read tracking does not help.
+    boolean isUseless() {
+        return hits.isLow();
     }
 
     private void startCounting() {
@@ -96,18 +134,33 @@ final class GroupCachePolicy {
         if (reading != null) {
             reviewTracking(reading);
         } else if (!unreadable) {
-            var now = state.clone();
+            var now = Arrays.copyOf(state, slotsRead);
             evaluated.add(
-                    new Evaluation(place, element, aboutSteps ? before.clone() : now, now, holds));
-            if (evaluated.size() == source.many() / 2) {
+                    new Evaluation(
+                            place,
+                            element,
+                            aboutSteps ? Arrays.copyOf(before, slotsRead) : now,
+                            now,
+                            holds));
+            if (evaluated.size() == many / 2 && hasFewPairs()) {
+                many *= 2;
+            } else if (evaluated.size() == many / 2) {
                 startCounting();
-            } else if (evaluated.size() >= source.many()) {
+            } else if (evaluated.size() >= many) {
                 startTrackingIfUseful();
             }
+        } else if (!tuples.hasListener()) {
+            hits.countMiss();
         }
         if (verdicts.size() >= tables.optimizations().threshold(MAX_ENTRIES, 32)) {
             verdicts = new GroupResultCache(tables, verdicts.keys());
         }
+    }
+
+    private boolean hasFewPairs() {
+        return pair.length == 2
+                && (long) tables.values(pair[0]).size() * tables.values(pair[1]).size()
+                        <= FEW_PAIRS;
     }
 
     /// Starts read tracking, unless the cache is effective or symmetry validation needs all
@@ -117,7 +170,7 @@ final class GroupCachePolicy {
         unreadable =
                 tuples.hasListener()
                         || lookups > GOOD_HIT_RATIO * evaluations
-                                && tables.optimizations() != Optimizations.EAGER;
+                                && !tables.optimizations().isEager();
         if (!unreadable) {
             var reader = new GroupReadTracker(tables, source.readClaims(), places);
             for (var it : evaluated) {

@@ -70,8 +70,15 @@ final class GroupTuples {
 
     /// Returns true if all tuples hold.
     boolean holds(int[] before, int[] state) {
-        var values = values(before, state);
-        var chosen = candidates(before, state);
+        return holds(values(before, state), candidates(before, state));
+    }
+
+    /// Returns true if all tuples of these values hold. Needs no lock if reads are not tracked and no
+    /// claim is added later.
+    ///
+    /// @param values the values of each part
+    /// @param chosen the witness candidates
+    boolean holds(List<List<?>> values, List<?> chosen) {
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
                 if (fails(each.getKey(), assignment, stateComponents(assignment, values), chosen)) {
@@ -156,12 +163,16 @@ final class GroupTuples {
         return values;
     }
 
-    private List<?> candidates(int[] before, int[] state) {
+    List<?> candidates(int[] before, int[] state) {
         return candidates == null ? List.of() : candidates.values(candidates.view(before, state));
     }
 
     private static List<List<?>> stateComponents(
             ImmutableIntArray assignment, List<List<?>> values) {
-        return assignment.stream().<List<?>>mapToObj(values::get).toList();
+        var components = new ArrayList<List<?>>(assignment.length());
+        for (int i = 0; i < assignment.length(); i++) {
+            components.add(values.get(assignment.get(i)));
+        }
+        return components;
     }
 }

@@ -4,11 +4,15 @@ import com.google.common.base.Equivalence;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.InboxReader;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Packet;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -55,7 +59,23 @@ public sealed interface ObservedPart
 
     /// Returns the values that a component ranges over in this view.
     default List<?> values(int view) {
-        return elements(view).stream().mapToObj(this::value).toList();
+        var elements = elements(view);
+        var values = new Object[elements.length()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = value(elements.get(i));
+        }
+        return Arrays.asList(values);
+    }
+
+    /// Returns the value of a single-valued part in a state. Unlike [#view], this accepts
+    /// temporary ids, and avoids assigning ids to combinations of slots.
+    default Object valueIn(int[] before, int[] state, SlotValues slots) {
+        return value(view(before, state));
+    }
+
+    /// Appends ids that identify this part's content in a state.
+    default void addKey(int[] state, TupleMap.Key into) {
+        into.add(view(state, state));
     }
 
     /// Returns true if the view has no elements.
@@ -79,17 +99,6 @@ public sealed interface ObservedPart
     /// @param before whether it refers to the value before the step
     record Part(int slot, boolean before) {}
 
-    /// Decodes the id stored in a slot. The slot must not be a channel.
-    static Object valueOf(Tables tables, int slot, int id) {
-        if (slot < tables.hosts()) {
-            return tables.state(slot, id);
-        }
-        if (slot == tables.sharedSlot()) {
-            return tables.shared(id);
-        }
-        return slot == tables.ghostSlot() ? tables.ghost(id) : tables.environment(id);
-    }
-
     /// The local state of one host.
     record Host(Tables tables, int host) implements ObservedPart {
 
@@ -101,6 +110,11 @@ public sealed interface ObservedPart
         @Override
         public Object value(int element) {
             return at(tables, host, element);
+        }
+
+        @Override
+        public Object valueIn(int[] before, int[] state, SlotValues slots) {
+            return new At<>(tables.instance().hosts().get(host), slots.value(host, state[host]));
         }
 
         @Override
@@ -222,8 +236,21 @@ public sealed interface ObservedPart
 
         @Override
         public List<?> values(int view) {
-            var all = reader.packets(view);
-            return copies
+            return listed(reader.packets(view));
+        }
+
+        @Override
+        public Object valueIn(int[] before, int[] state, SlotValues slots) {
+            return listed(reader.packets(state));
+        }
+
+        @Override
+        public void addKey(int[] state, TupleMap.Key into) {
+            reader.addKey(state, into);
+        }
+
+        private List<?> listed(List<Packet<?>> all) {
+            return copies || !tables.instance().setup().network().consumes()
                     ? all
                     : all.stream()
                             .map(StateEquivalence.STRICT::wrap)
@@ -257,6 +284,11 @@ public sealed interface ObservedPart
         }
 
         @Override
+        public Object valueIn(int[] before, int[] state, SlotValues slots) {
+            return value(abstraction.in(state, slots));
+        }
+
+        @Override
         public boolean reads(int slot) {
             return abstraction.reads(slot);
         }
@@ -274,7 +306,12 @@ public sealed interface ObservedPart
 
         @Override
         public Object value(int element) {
-            return slot < 0 ? tables.environment(element) : valueOf(tables, slot, element);
+            return slot < 0 ? tables.environment(element) : tables.value(slot, element);
+        }
+
+        @Override
+        public Object valueIn(int[] before, int[] state, SlotValues slots) {
+            return slot < 0 ? value(0) : slots.value(slot, state[slot]);
         }
 
         @Override

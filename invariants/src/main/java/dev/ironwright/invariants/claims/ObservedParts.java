@@ -33,7 +33,7 @@ public final class ObservedParts {
     private @Nullable InstrumentedClaims readClaims;
     private final AtomicInteger keyVersion = new AtomicInteger();
 
-    private static final int MANY = 1 << 10;
+    static final int MANY = 1 << 10;
 
     /// The number of cache misses in a group at which read tracking is considered.
     private final int many;

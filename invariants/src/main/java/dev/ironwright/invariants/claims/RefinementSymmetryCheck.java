@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /// Verifies that a refinement respects the model's declared symmetry.
@@ -33,7 +34,7 @@ final class RefinementSymmetryCheck implements Runnable {
     private final boolean structural;
     private final Map<ImageKey, Integer> images = new HashMap<>();
     private final Queue<int[]> begun = new ArrayDeque<>();
-    private final Queue<int[]> read = new ArrayDeque<>();
+    private final Queue<int[]> read = new ConcurrentLinkedQueue<>();
     private final Queue<CheckedStep> checkedSteps = new ArrayDeque<>();
     private int beyond;
 
@@ -58,7 +59,7 @@ final class RefinementSymmetryCheck implements Runnable {
     }
 
     void read(int[] state) {
-        read.add(state);
+        read.add(state.clone());
     }
 
     void recordStep(int[] before, int[] after) {

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Equivariance.Exchange;
+import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Refinement;
@@ -57,7 +58,7 @@ final class RefinementTable {
 
     /// Instantiates the refinement's record with the values of a state.
     Refinement<?> claim(int[] state) {
-        return abstraction.refinement(state);
+        return abstraction.refinement(state, tables);
     }
 
     /// Returns an id for the abstraction's inputs in a state.
@@ -83,7 +84,7 @@ final class RefinementTable {
     boolean mapsToInitial(int[] state) {
         int id = abstraction.of(state);
         synchronized (tables) {
-            return initial(state).contains(abstraction.value(id));
+            return initial(claim(state)).contains(abstraction.value(id));
         }
     }
 
@@ -99,10 +100,20 @@ final class RefinementTable {
 
     /// Returns true if the step maps to stuttering or to steps of the specification.
     boolean allows(Arrival step) {
+        return allows(step, tables);
+    }
+
+    /// Like [#allows(Arrival)], for states that may have temporary ids.
+    boolean allows(Arrival step, SlotValues decoder) {
         var before = step.before();
         return before == null
                 || tables.optimizations().enabled() && !touched(step)
-                || allows(before, step.state());
+                || allows(
+                        abstraction.before(step, decoder),
+                        abstraction.after(step, decoder),
+                        before,
+                        step.state(),
+                        decoder);
     }
 
     private boolean touched(Arrival step) {
@@ -115,28 +126,32 @@ final class RefinementTable {
     }
 
     boolean allows(int[] before, int[] after) {
-        int from = abstraction.of(before);
-        int to = abstraction.of(after);
+        return allows(abstraction.of(before), abstraction.of(after), before, after, tables);
+    }
+
+    private boolean allows(int from, int to, int[] before, int[] after, SlotValues decoder) {
         if (from == to) {
             return true;
         }
         if (!tables.optimizations().enabled()) {
             synchronized (tables) {
                 successors.clear();
-                return shortestPath(abstraction.value(from), abstraction.value(to), before)
+                return shortestPath(abstraction.value(from), abstraction.value(to), claim(before))
                         .isPresent();
             }
         }
         int known = verdicts.get(from, to);
-        return (known == PairMap.ABSENT ? checkAndCache(from, to, before, after) : known) == HOLDS;
+        return (known == PairMap.ABSENT ? checkAndCache(from, to, before, after, decoder) : known)
+                == HOLDS;
     }
 
-    private int checkAndCache(int from, int to, int[] before, int[] after) {
+    private int checkAndCache(int from, int to, int[] before, int[] after, SlotValues decoder) {
         synchronized (tables) {
             int known = verdicts.get(from, to);
             if (known == PairMap.ABSENT) {
+                var claim = abstraction.refinement(before, decoder);
                 var shortestPath =
-                        shortestPath(abstraction.value(from), abstraction.value(to), before);
+                        shortestPath(abstraction.value(from), abstraction.value(to), claim);
                 known = shortestPath.isPresent() ? HOLDS : VIOLATED;
                 verdicts.put(from, to, known);
                 onStepChecked.accept(before.clone(), after.clone());
@@ -147,16 +162,16 @@ final class RefinementTable {
 
     /// Returns a shortest path between two specification states. Callers must hold the lock.
     ///
-    /// @param state any protocol state, used to instantiate the refinement
-    private Optional<List<Action<?>>> shortestPath(Object from, Object to, int[] state) {
+    /// @param claim the refinement, instantiated in any protocol state
+    private Optional<List<Action<?>>> shortestPath(Object from, Object to, Refinement<?> claim) {
         if (from.equals(to)) {
             return Optional.of(List.of());
         }
         Map<Object, List<Action<?>>> level = Map.of(from, List.of());
-        for (int step = 0; step < claim(state).steps(); step++) {
+        for (int step = 0; step < claim.steps(); step++) {
             var next = new LinkedHashMap<Object, List<Action<?>>>();
             level.forEach((at, sofar) ->
-                    successors(at, state)
+                    successors(at, claim)
                             .forEach((after, action) ->
                                     next.putIfAbsent(after, then(sofar, action))));
             if (next.containsKey(to)) {
@@ -173,14 +188,14 @@ final class RefinementTable {
         return List.copyOf(longer);
     }
 
-    private Map<Object, Action<?>> successors(Object at, int[] state) {
+    private Map<Object, Action<?>> successors(Object at, Refinement<?> claim) {
         var key = StateEquivalence.STRICT.wrap(at);
         var known = successors.get(key);
         if (known != null) {
             return known;
         }
         var found = new LinkedHashMap<Object, Action<?>>();
-        for (var transition : specification(state).successors(asState(at))) {
+        for (var transition : specification(claim).successors(asState(at))) {
             if (transition.step() instanceof Step.Shared(var action)) {
                 found.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
@@ -193,15 +208,15 @@ final class RefinementTable {
         return new GlobalState(List.of(), List.of(), Optional.of(value), Optional.empty());
     }
 
-    private List<Object> initial(int[] state) {
-        return specification(state).initial().stream()
+    private List<Object> initial(Refinement<?> claim) {
+        return specification(claim).initial().stream()
                 .map(each -> each.shared().orElseThrow())
                 .toList();
     }
 
-    private Stepper specification(int[] state) {
+    private Stepper specification(Refinement<?> claim) {
         if (specification == null) {
-            var specified = claim(state).specification();
+            var specified = claim.specification();
             var model =
                     Model.of(specified.specification().getClass()).using(specified.specification());
             specification = new Stepper(model.within(specified.bounds()));
@@ -217,7 +232,7 @@ final class RefinementTable {
             var steps = new ArrayList<List<Action<?>>>();
             for (int i = 0; i + 2 < values.size(); i++) {
                 steps.add(
-                        shortestPath(values.get(i), values.get(i + 1), states.get(i))
+                        shortestPath(values.get(i), values.get(i + 1), claim(states.get(i)))
                                 .orElse(List.of()));
             }
             return new AbstractRun(values, steps, nearest(values, states.getLast()));
@@ -228,11 +243,11 @@ final class RefinementTable {
         var found = values.getLast();
         var attempts = new ArrayList<AbstractRun.Attempt>();
         if (values.size() == 1) {
-            initial(state).forEach(it -> attempts.add(attempt(List.of(), it, found)));
+            initial(claim(state)).forEach(it -> attempts.add(attempt(List.of(), it, found)));
         } else {
             var before = values.get(values.size() - 2);
             attempts.add(attempt(List.of(), before, found));
-            successors(before, state)
+            successors(before, claim(state))
                     .forEach((after, action) ->
                             attempts.add(attempt(List.of(action), after, found)));
         }

@@ -41,8 +41,7 @@ final class SlotProjection {
     boolean equal(int one, int other) {
         return one == other
                 || equivalence.hasDistinguished()
-                        && ObservedPart.valueOf(tables, slot, one)
-                                .equals(ObservedPart.valueOf(tables, slot, other));
+                        && tables.value(slot, one).equals(tables.value(slot, other));
     }
 
     /// Returns true if two values have the same projection.
@@ -59,7 +58,7 @@ final class SlotProjection {
 
     private int project(int value) {
         synchronized (tables) {
-            var parts = read.of(ObservedPart.valueOf(tables, slot, value));
+            var parts = read.of(tables.value(slot, value));
             int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(parts), _ -> ids.size());
             if (value >= seen.length) {
                 seen = Arrays.copyOf(seen, Math.max(2 * seen.length, value + 1));

@@ -28,10 +28,14 @@ final class StepCache {
     /// The column for a stuttering step; events start at column 1.
     private static final int STUTTER = 0;
 
+    /// With fewer lookups for each new entry, the cache costs more than it saves.
+    private static final int MIN_LOOKUPS_PER_ENTRY = 2;
+
     private final Tables tables;
     private final ObservedParts places;
     private final ClaimTable claims;
     private final RefinementTable[] refinements;
+    private final HitRate hits;
     private volatile Contexts now;
 
     /// One generation of the step cache, valid until claims read new fields or message types.
@@ -54,6 +58,7 @@ final class StepCache {
         this.places = places;
         this.claims = claims;
         this.refinements = refinements;
+        hits = new HitRate(tables.optimizations(), MIN_LOOKUPS_PER_ENTRY);
         now =
                 new Contexts(
                         -1, -1, 0, List.of(), List.of(), new PairMap(), new BitMatrix(MAX_WORDS));
@@ -106,6 +111,10 @@ final class StepCache {
 
     /// Returns the context of steps from this state, or [Monitor#NONE] if it is not yet known.
     int of(int[] state) {
+        if (hits.isLow()) {
+            return Monitor.NONE;
+        }
+        hits.countLookup();
         var contexts = current();
         int folded = 0;
         for (var host : contexts.hosts) {
@@ -143,6 +152,7 @@ final class StepCache {
             if (known == PairMap.ABSENT) {
                 known = contexts.folds.size();
                 contexts.folds.put(folded, seen, known);
+                hits.countMiss();
             }
             return known;
         }
@@ -160,9 +170,12 @@ final class StepCache {
         return holds;
     }
 
-    /// Returns true if the event is known to satisfy all claims in this context.
-    boolean knownToHold(int context, int event) {
-        return contains(context, event + 1);
+    /// See [Monitor#rightEvents].
+    long[] knownToHold(int context) {
+        var contexts = now;
+        return context >= contexts.first
+                ? contexts.holds.row(context - contexts.first)
+                : Monitor.NO_EVENTS;
     }
 
     /// Records that the event satisfies all claims in this context.

@@ -2,6 +2,9 @@ package dev.ironwright.invariants.reduction;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.analysis.ReachedCells;
+import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.steps.StepMistakes;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.model.ActionType;
 
@@ -14,7 +17,7 @@ import java.util.TreeMap;
 /// or is disabled, and never throws or hangs. An event loop that calls every handler relies on
 /// this.
 ///
-/// @param cells the number of distinct inputs evaluated
+/// @param cells the number of inputs evaluated; direct evaluation counts an input each time
 /// @param moves the number of inputs that produced a transition
 /// @param stays the number of inputs that stuttered
 /// @param skips the number of inputs for which the action was disabled, by reason
@@ -38,7 +41,14 @@ public record Totality(
         report.instance().model().actions().forEach(type -> counts.put(type, new Counts()));
         var types = new LinkedHashMap<Class<?>, ActionType>();
         counts.keySet().forEach(type -> types.put(type.record(), type));
-        for (var cell : report.cells()) {
+        var cells = report.cells();
+        if (cells instanceof ReachedCells reached) {
+            cells = reached.cached();
+            reached.direct()
+                    .forEach(it ->
+                            counts.computeIfAbsent(it.action().type(), _ -> new Counts()).add(it));
+        }
+        for (var cell : cells) {
             var type = types.get(cell.action().getClass());
             if (type != null) {
                 counts.computeIfAbsent(type, _ -> new Counts()).add(cell.outcome());
@@ -61,6 +71,8 @@ public record Totality(
     /// Counts the outcomes of one action by kind.
     private static final class Counts {
 
+        private static final String NO_MOVE = "there is no move to choose";
+
         private long moves;
         private long stays;
         private final Map<String, Long> skips = new TreeMap<>();
@@ -70,9 +82,22 @@ public record Totality(
                 case Outcome.Skip<?>(var reason) -> skips.merge(reason, 1L, Long::sum);
                 case Outcome.Stay<?> _ -> stays++;
                 case Outcome.OneOf<?>(var none) when none.isEmpty() ->
-                        skips.merge("there is no move to choose", 1L, Long::sum);
+                        skips.merge(NO_MOVE, 1L, Long::sum);
                 case Outcome.Move<?> _, Outcome.OneOf<?> _ -> moves++;
             }
+        }
+
+        void add(ActionCounts direct) {
+            moves += direct.evaluations() - direct.stays();
+            stays += direct.stays();
+            direct.skips()
+                    .forEach((reason, times) -> {
+                        moves -= times;
+                        skips.merge(
+                                reason.equals(StepMistakes.NO_OUTCOMES) ? NO_MOVE : reason,
+                                times,
+                                Long::sum);
+                    });
         }
 
         Totality of(ActionType type, boolean fails) {

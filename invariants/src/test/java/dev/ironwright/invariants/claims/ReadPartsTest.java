@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ class ReadPartsTest {
         if (!claims.rightAtRest(context, before)) {
             return;
         }
-        if (context != Monitor.NONE && claims.knownRight(context, event)) {
+        if (context != Monitor.NONE && BitSet.valueOf(claims.rightEvents(context)).get(event + 1)) {
             assertEquals(Monitor.NONE, broken);
         }
         assertEquals(broken, claims.changeViolation(step));

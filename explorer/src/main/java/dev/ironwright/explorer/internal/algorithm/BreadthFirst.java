@@ -3,13 +3,17 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Footprint;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.checkpoint.Manifest.Counts;
+import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.direct.DirectPolicy;
 import dev.ironwright.explorer.internal.trace.Paths;
+import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Frontier;
 import dev.ironwright.explorer.search.InitialStateFilter;
@@ -34,12 +38,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Parallel breadth-first search, which finds shortest counterexamples.
 ///
 /// Each level is completed before its violations are reported, so the result does not depend on
 /// the number of workers or on their scheduling.
 final class BreadthFirst implements SearchAlgorithm {
+
+    /// Narrow levels are split into small chunks, so that all workers finish at about the same time.
+    private static final int CHUNKS_PER_WORKER = 8;
+
+    private static final int MIN_CHUNK = 64;
+
+    /// The number of channel contents from which states store their packets as bits.
+    private static final int MANY_CONTENTS = 1 << 9;
 
     private final Tables tables;
     private final SearchContext context;
@@ -48,6 +61,8 @@ final class BreadthFirst implements SearchAlgorithm {
     private final ChunkLog log;
     private final SearchLimits limits;
     private final StateReduction reduction;
+    private final DirectPolicy direct;
+    private boolean mayUseBits;
     private final Findings findings;
     private final List<Worker> workers;
     private final List<int[]> initial = new ArrayList<>();
@@ -86,6 +101,14 @@ final class BreadthFirst implements SearchAlgorithm {
                 new SearchLimits(
                         context, this::distinct, () -> visited.bytes() + log.fileInMemoryBytes());
         this.reduction = reduction;
+        boolean needsIds = reduction.needsIds() || saver.isPresent();
+        mayUseBits = !needsIds;
+        direct =
+                new DirectPolicy(
+                        tables,
+                        !needsIds
+                                && context.monitor().supportsDirect()
+                                && context.plan().optimizations() != Optimizations.TABLES);
         findings = context.newFindings();
         workers =
                 IntStream.range(0, context.plan().workers())
@@ -152,6 +175,11 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     @Override
+    public boolean needsTables() {
+        return direct.hasFailed();
+    }
+
+    @Override
     public void close() {
         log.close();
         saver.ifPresent(CheckpointSaver::close);
@@ -188,8 +216,16 @@ final class BreadthFirst implements SearchAlgorithm {
     /// Expands the rest of the level. Returns false if a limit or a model error stops it.
     private boolean finish(WorkerPool pool) {
         while (!level.exhausted()) {
+            allowBitsIfUseful();
+            if (direct.isDue(distinct())) {
+                pool.run(this::chooseDirectSlots, this::tick);
+            }
             layout = expand(pool);
             pool.run(this::verify, this::tick);
+            if (direct.hasFailed()) {
+                limits.reach(Limit.CANCELLED);
+                return false;
+            }
             if (!level.exhausted()) {
                 if (limits.reached().isPresent() || findings.failure().isPresent()) {
                     return false;
@@ -218,12 +254,32 @@ final class BreadthFirst implements SearchAlgorithm {
     private void verify() {
         tables.verify();
         reduction.verify();
+        direct.verify();
+    }
+
+    private void allowBitsIfUseful() {
+        if (mayUseBits
+                && workers.getFirst().supportsBits()
+                && Stream.of(tables.channels()).mapToInt(Channel::size).sum()
+                        >= tables.optimizations().threshold(MANY_CONTENTS, 4)
+                && context.monitor().supportsBits()) {
+            mayUseBits = false;
+            workers.forEach(Worker::allowBits);
+        }
+    }
+
+    private void chooseDirectSlots() {
+        direct.decide(distinct())
+                .ifPresent(slots -> workers.forEach(it -> it.evaluateDirectly(slots, direct)));
     }
 
     private PackedLayout expand(WorkerPool pool) {
         var from = level;
         var narrow = layout;
         int needed = Math.min(workers.size(), level.chunks());
+        int capacity =
+                Math.clamp(
+                        queued() / CHUNKS_PER_WORKER / workers.size(), MIN_CHUNK, Chunk.CAPACITY);
         var tasks =
                 workers.stream()
                         .limit(needed)
@@ -231,7 +287,7 @@ final class BreadthFirst implements SearchAlgorithm {
                                 pool.start(() ->
                                         worker.expand(
                                                 from::take,
-                                                new Frontier.Writer(log, narrow),
+                                                new Frontier.Writer(log, narrow, capacity),
                                                 this::shouldContinue)))
                         .toList();
         var widest = layout;
@@ -310,7 +366,11 @@ final class BreadthFirst implements SearchAlgorithm {
 
     /// Called by every worker after each chunk.
     private boolean shouldContinue() {
-        return withinLimits() && !checkpointDue() && findings.failure().isEmpty();
+        return withinLimits()
+                && !checkpointDue()
+                && findings.failure().isEmpty()
+                && !direct.isDue(distinct())
+                && !direct.hasFailed();
     }
 
     private boolean withinLimits() {
@@ -345,7 +405,8 @@ final class BreadthFirst implements SearchAlgorithm {
                 initial.size() + sum(Worker::generated),
                 depth,
                 Math.max(0, queued()),
-                tables.cells(),
+                tables.cells()
+                        + totals().direct().stream().mapToLong(ActionCounts::evaluations).sum(),
                 Duration.ofNanos(nanos()),
                 context.plan().storage().identity(),
                 footprint());

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Remarks;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
+import dev.ironwright.explorer.analysis.ReachedCells;
 import dev.ironwright.explorer.analysis.ReachedValues;
 import dev.ironwright.explorer.internal.trace.ExecutionEnd;
 import dev.ironwright.explorer.internal.trace.Paths;
@@ -96,6 +97,16 @@ public final class Exploration {
     /// Returns true if only the depth limit stopped the search.
     boolean goesDeeper() {
         return !findings.any() && extent.limit.equals(Optional.of(Limit.DEPTH));
+    }
+
+    /// Returns true if some steps were evaluated without the transition tables.
+    boolean usedDirect() {
+        return !totals.direct().isEmpty();
+    }
+
+    /// Returns true if a limit other than the depth stopped the search.
+    boolean wasCut() {
+        return extent.limit.filter(limit -> limit != Limit.DEPTH).isPresent();
     }
 
     public Census census() {
@@ -279,9 +290,10 @@ public final class Exploration {
     }
 
     /// Returns every reached action evaluation, or none if a step hangs.
-    Iterable<Cell> cells() {
-        var read = tables; // avoids capturing this large object
-        return hangs() ? List.of() : () -> read.cellValues().iterator();
+    ///
+    /// @param repeat repeats the search without direct evaluation
+    Iterable<Cell> cells(Runnable repeat) {
+        return hangs() ? List.of() : new ReachedCells(tables, totals.direct(), repeat);
     }
 
     /// Returns the outcome of every reached crash, or none if a step hangs.

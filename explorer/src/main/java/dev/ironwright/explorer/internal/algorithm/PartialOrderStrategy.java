@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.internal.algorithm;
 
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
@@ -43,7 +45,8 @@ final class PartialOrderStrategy {
             new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
     private final Tables tables;
-    private final SearchContext context;
+    private SearchContext context;
+    private boolean needsTables;
     private Map<String, Trace> goals = Map.of();
     private PartialOrderUse tried = PartialOrderUse.NONE;
 
@@ -53,6 +56,16 @@ final class PartialOrderStrategy {
     }
 
     Report explore() {
+        var plan = context.plan();
+        var report = exploreOnce();
+        if (!needsTables) {
+            return report;
+        }
+        context = context.withPlan(plan.withOptimizations(Optimizations.TABLES));
+        return exploreOnce().withPlan(plan);
+    }
+
+    private Report exploreOnce() {
         return switch (context.plan().partialOrder()) {
             case OFF -> unreduced(context.plan(), PartialOrderUse.NONE);
             case AUTO ->
@@ -209,6 +222,31 @@ final class PartialOrderStrategy {
         return run(SearchAlgorithm.of(context.withPlan(now)), use);
     }
 
+    /// Returns a task that fills the tables by repeating a search up to the same size.
+    private static Runnable repetition(SearchContext context, Exploration done) {
+        if (!done.usedDirect()) {
+            return () -> {};
+        }
+        long states = done.wasCut() ? done.census().distinct() : Long.MAX_VALUE;
+        var plan =
+                context.plan()
+                        .withOptimizations(Optimizations.TABLES)
+                        .withMaxStates(states)
+                        .withMaxTime(Plan.Limits.NONE.time());
+        var again =
+                new SearchContext(
+                        context.tables(),
+                        context.monitor(),
+                        plan,
+                        new Control(),
+                        Progress.Listener.SILENT);
+        return () -> {
+            try (var search = new BreadthFirst(again)) {
+                var _ = search.run();
+            }
+        };
+    }
+
     private BreadthFirst breadthFirst(Plan now, StateReduction reduction) {
         return new BreadthFirst(context.withPlan(now), reduction);
     }
@@ -219,6 +257,7 @@ final class PartialOrderStrategy {
             // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
             goals = exploration.goals();
+            needsTables |= search.needsTables();
             context.listener().on(new Progress.Began(Progress.Phase.TRACE));
             var verdict = exploration.verdict();
             return new Report(
@@ -229,7 +268,7 @@ final class PartialOrderStrategy {
                     new Report.Reached(
                             exploration.coverage(),
                             goals,
-                            exploration.cells(),
+                            exploration.cells(repetition(context, exploration)),
                             exploration.crashes()),
                     new Report.Manner(search.symmetry(), use, exploration.remarks(verdict)));
         }

@@ -64,6 +64,11 @@ final class RestartableReduction implements StateReduction {
     }
 
     @Override
+    public boolean needsIds() {
+        return delegate.needsIds();
+    }
+
+    @Override
     public long bytes() {
         return delegate.bytes();
     }

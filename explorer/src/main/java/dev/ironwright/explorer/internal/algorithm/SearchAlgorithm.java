@@ -20,6 +20,12 @@ sealed interface SearchAlgorithm extends AutoCloseable
     /// Explores until no state is left, a violation is found or a limit is reached.
     Exploration run();
 
+    /// Returns true if the result is invalid, and the search must be repeated without direct
+    /// evaluation.
+    default boolean needsTables() {
+        return false;
+    }
+
     /// Reports whether symmetry reduction was used.
     default SymmetryUse symmetry() {
         return SymmetryUse.NONE;

@@ -56,6 +56,11 @@ interface StateReduction {
         return 0;
     }
 
+    /// Returns true if the workers need an id for every value and channel content of a state.
+    default boolean needsIds() {
+        return true;
+    }
+
     /// Returns the state to store instead of the given one.
     int[] representative(int[] state);
 
@@ -90,6 +95,10 @@ interface StateReduction {
 
     /// No reduction: every state is stored, and identified by its fingerprint.
     record Unreduced(Tables tables) implements StateReduction {
+        @Override
+        public boolean needsIds() {
+            return false;
+        }
 
         @Override
         public Worker worker(

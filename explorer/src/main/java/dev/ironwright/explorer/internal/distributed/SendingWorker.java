@@ -49,12 +49,12 @@ final class SendingWorker extends Worker {
     @Override
     protected long store(int candidate) {
         long parent = numbers[candidates.parent(candidate)];
-        var row = candidates.row(candidate);
+
         outbox.add(
                 candidates.batch().fingerprint(candidate),
                 fingerprint(parent),
-                sleepSet(row),
-                row.event(candidates.transition(candidate)).action(),
+                sleepSet(candidate),
+                candidates.action(candidate),
                 next.state());
         return parent;
     }

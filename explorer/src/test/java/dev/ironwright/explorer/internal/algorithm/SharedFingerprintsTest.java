@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.internal.trace.Paths;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
 import dev.ironwright.explorer.reference.RandomProtocols;
-import dev.ironwright.explorer.rows.Bundle;
+import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.search.DefaultMonitor;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
@@ -67,7 +67,7 @@ class SharedFingerprintsTest {
                 Monitor monitor, VisitedSet visited, Findings findings, boolean deadlock) {
             return new Worker(tables, monitor, visited, findings, deadlock) {
                 @Override
-                protected long successor(int parent, Bundle rows, int move, long fingerprint) {
+                protected long successor(int parent, Moves rows, int move, long fingerprint) {
                     return super.successor(parent, rows, move, fingerprint) & bits;
                 }
             };

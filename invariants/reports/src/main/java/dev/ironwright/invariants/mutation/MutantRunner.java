@@ -75,7 +75,8 @@ public final class MutantRunner {
         try {
             var instance = within(mutant);
             return judged(
-                    Liveness.check(instance, plan, control, Progress.Listener.SILENT).report());
+                    Liveness.check(instance, plan.withAllCells(), control, Progress.Listener.SILENT)
+                            .report());
         } catch (MistakeException e) {
             return new MutantOutcome.ByMistake(e.mistake());
         } catch (IllegalArgumentException e) {

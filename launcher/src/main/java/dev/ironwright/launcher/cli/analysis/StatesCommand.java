@@ -80,7 +80,12 @@ public final class StatesCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var target = options.text(SAVE_AS).map(name -> target(name, options));
-        var plan = options.search().plan().withDeadlock(false).withSymmetry(Plan.Symmetry.OFF);
+        var plan =
+                options.search()
+                        .plan()
+                        .withDeadlock(false)
+                        .withSymmetry(Plan.Symmetry.OFF)
+                        .withAllCells();
         var ready = ModelChoice.of(options).load();
         var report =
                 TerminalRunner.of(

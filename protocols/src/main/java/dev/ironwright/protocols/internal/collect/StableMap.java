@@ -42,7 +42,7 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
     }
 
     /// Returns the entries without the cost of sorting them.
-    static <K, V> Map<K, V> unordered(Map<K, V> source) {
+    public static <K, V> Map<K, V> unordered(Map<K, V> source) {
         if (source instanceof StableMap<K, V> stable) {
             return stable.map;
         }

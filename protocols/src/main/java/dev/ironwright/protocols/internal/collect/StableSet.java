@@ -45,7 +45,7 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     }
 
     /// Returns the elements without the cost of sorting them.
-    static <E> Collection<E> unordered(Collection<E> source) {
+    public static <E> Collection<E> unordered(Collection<E> source) {
         if (source instanceof StableSet<E> set) {
             return set.elements;
         }

@@ -47,7 +47,8 @@ final class SystemSteps {
                         .withMaxStates(MOST + 1)
                         .withDeadlock(false);
         var instance = report.instance().claiming(List.of());
-        return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
+        return Checker.check(
+                instance, plan.withAllCells(), new Control(), Progress.Listener.SILENT);
     }
 
     /// Walks through all states of a small system, as deep as this search was to go.

@@ -58,7 +58,7 @@ public record Generation(
                         : HandWritten.NONE;
         var code = edited.in(project);
         var report =
-                new ModelCheck(instance, check.plan().withDeadlock(false))
+                new ModelCheck(instance, check.plan().withDeadlock(false).withAllCells())
                         .run(control, listener)
                         .report();
         var text = new GenerationDocument(report, edited);

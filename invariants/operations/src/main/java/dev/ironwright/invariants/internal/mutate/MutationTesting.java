@@ -63,7 +63,9 @@ public record MutationTesting(
                         .limit(limit)
                         .toList();
         var original =
-                new ModelCheck(instance, plan.withMaxTime(plan.maxTime().multipliedBy(10)))
+                new ModelCheck(
+                                instance,
+                                plan.withMaxTime(plan.maxTime().multipliedBy(10)).withAllCells())
                         .run(control, search)
                         .report();
         var trials = new ArrayList<Trial>();

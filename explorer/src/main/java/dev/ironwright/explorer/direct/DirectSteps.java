@@ -1,0 +1,262 @@
+package dev.ironwright.explorer.direct;
+
+import com.google.common.base.Equivalence;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.rows.Channel;
+import dev.ironwright.explorer.rows.DirectMoves;
+import dev.ironwright.explorer.rows.StepInput;
+import dev.ironwright.explorer.steps.ModelInvoker;
+import dev.ironwright.explorer.steps.StepMistakes;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Outcome.Move;
+import dev.ironwright.protocols.Packet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Evaluates actions on the values of a state and converts their outcomes to [DirectMoves],
+/// without caching them. Each worker has its own instance, and locks the tables only to intern a
+/// new message or a new value of a slot that is not direct.
+public final class DirectSteps {
+
+    /// The number of initial evaluations of each action that are all checked for purity.
+    private static final int ALWAYS_CHECKED = 256;
+
+    /// After those, one evaluation in this many is checked. It is prime, so that the sample does
+    /// not follow the order of the hosts.
+    private static final int CHECKED_ONE_IN = 251;
+
+    private final Tables tables;
+    private final ModelInvoker invoker;
+    private final DirectValues values;
+    private final ActionCounts[] counts;
+    private final List<HostId> hosts;
+    private final boolean consumes;
+    private final @Nullable Ghost<?> ghost;
+    private final Map<Equivalence.Wrapper<Packet<?>>, Sending> sendings = new HashMap<>();
+    private final StateEquivalence equivalence;
+    private final DirectMoves.Builder moves = new DirectMoves.Builder();
+
+    // The input of the step that is being evaluated.
+    private int[] state = {};
+    private int host;
+    private int otherSlot;
+    private @Nullable Channel channel;
+    private int message;
+
+    /// A packet as a channel and the id of a bundle with only its message.
+    private record Sending(Channel channel, int bundle) {}
+
+    /// Thrown for an outcome that the tables reject, and for which they have the error message.
+    public static final class MalformedOutcomeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        MalformedOutcomeException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /// @param counts the counters of each action of the instance
+    public DirectSteps(Tables tables, DirectValues values, List<ActionCounts> counts) {
+        this.tables = tables;
+        this.values = values;
+        this.counts = counts.toArray(ActionCounts[]::new);
+        invoker = tables.invoker();
+        hosts = tables.instance().hosts();
+        consumes = tables.instance().setup().network().consumes();
+        ghost = tables.instance().setup().ghost().orElse(null);
+        equivalence = StateEquivalence.of(tables.instance().model());
+    }
+
+    /// Returns the moves that [#evaluate] has collected since the last call.
+    public DirectMoves.Builder moves() {
+        return moves;
+    }
+
+    /// Evaluates the actions of a source, and collects their transitions in the order of its row.
+    ///
+    /// @param acting the index of the acting host, or -1
+    /// @throws MistakeException if an action fails
+    /// @throws PlainHash.NotPlainException if a value for a direct slot is not plain
+    /// @throws MalformedOutcomeException if an outcome is not valid for its action
+    public void evaluate(StepInput input, int acting, int[] from) {
+        state = from;
+        host = acting;
+        otherSlot = -1;
+        channel = null;
+        var self = valueOf(ownSlot());
+        Object read;
+        if (input instanceof StepInput.Other other) {
+            otherSlot = other.slot();
+            read = otherSlot < hosts.size() ? at(otherSlot) : valueOf(otherSlot);
+        } else if (input instanceof StepInput.Delivery delivery) {
+            deliver(delivery, self);
+            return;
+        } else if (input instanceof StepInput.Inbox inbox) {
+            read = inbox.inboxes().value(inbox.inboxes().inbox(from));
+        } else if (input instanceof StepInput.AllHosts all) {
+            read = new Hosts<>(IntStream.of(all.hosts()).mapToObj(this::at).toList());
+        } else {
+            read = self;
+        }
+        for (int action : input.actions()) {
+            step(counts[action], self, read);
+        }
+    }
+
+    private void deliver(StepInput.Delivery delivery, Object self) {
+        var from = delivery.channel();
+        channel = from;
+        for (int each : from.deliverable(state[from.slot()])) {
+            message = each;
+            var packet = from.packet(each);
+            for (int action : delivery.actions()) {
+                if (counts[action]
+                        .action()
+                        .type()
+                        .message()
+                        .orElseThrow()
+                        .isInstance(packet.message())) {
+                    step(counts[action], self, packet);
+                }
+            }
+        }
+    }
+
+    private int ownSlot() {
+        return host < 0 ? tables.sharedSlot() : host;
+    }
+
+    private Object valueOf(int slot) {
+        return values.value(slot, state[slot]);
+    }
+
+    private At<Object> at(int slot) {
+        return new At<>(hosts.get(slot), valueOf(slot));
+    }
+
+    private void step(ActionCounts counted, Object self, Object read) {
+        var action = counted.action().action();
+        var at = tables.local(Math.max(0, host));
+        var answer = invoker.ask(action, self, read, at);
+        long evaluations = counted.countEvaluation();
+        if (evaluations <= ALWAYS_CHECKED || evaluations % CHECKED_ONE_IN == 0) {
+            checkPurity(action, self, read, at, answer);
+        }
+        var outcome = invoker.taken(action, self, read, at, answer);
+        if (outcome instanceof Outcome.Skip<?> skip) {
+            counted.countSkip(skip.reason());
+        } else if (outcome instanceof Move<?> move) {
+            add(counted, move, read);
+        } else if (outcome instanceof Outcome.OneOf<?> several) {
+            if (several.moves().isEmpty()) {
+                counted.countSkip(StepMistakes.NO_OUTCOMES);
+            }
+            for (var move : several.moves()) {
+                add(counted, move, read);
+            }
+        } else {
+            counted.countStay();
+            add(counted, Outcome.to(self), read);
+        }
+    }
+
+    private void checkPurity(
+            Action<?> action, Object self, Object read, Local at, Outcome<?> answer) {
+        boolean unchanged =
+                values.isUnchanged(ownSlot(), state[ownSlot()])
+                        && (otherSlot < 0 || values.isUnchanged(otherSlot, state[otherSlot]))
+                        && (channel == null || channel.messages().unchanged(message));
+        if (!unchanged) {
+            throw StepMistakes.modifiedInput(invoker.site(action, self, at));
+        }
+        var again = invoker.ask(action, self, read, at);
+        if (!again.equals(answer)) {
+            throw StepMistakes.unstable(invoker.site(action, self, at), answer, again);
+        }
+    }
+
+    private void add(ActionCounts counted, Move<?> move, Object read) {
+        counted.countTransition();
+        moves.begin(counted.type());
+        values.write(state, ownSlot(), move.next(), moves);
+        if (move.shared().isPresent()) {
+            writeOther(move.shared().get());
+        }
+        var from = channel;
+        if (from != null && consumes) {
+            write(from, tables.taking(from, state[from.slot()], message));
+        }
+        if (!move.sent().isEmpty()) {
+            move.sent().forEach(this::send);
+        }
+        if (ghost != null && host >= 0) {
+            observe(ghost, counted.action().action(), move, read);
+        }
+    }
+
+    private void writeOther(Object written) {
+        if (otherSlot < 0
+                || otherSlot < hosts.size()
+                        && !tables.instance().role(otherSlot).state().isInstance(written)) {
+            throw new MalformedOutcomeException();
+        }
+        values.write(state, otherSlot, written, moves);
+    }
+
+    private Packet<?> packet(Outcome.Send send) {
+        return new Packet<>(hosts.get(host), send.to(), send.message());
+    }
+
+    private void send(Outcome.Send send) {
+        if (host < 0) {
+            throw new MalformedOutcomeException();
+        }
+        var sending = sendings.computeIfAbsent(equivalence.wrap(packet(send)), _ -> sending(send));
+        var to = sending.channel;
+        write(to, tables.sending(to, moves.current(state, to.slot()), sending.bundle));
+    }
+
+    private Sending sending(Outcome.Send send) {
+        int destination = tables.instance().indexOf(send.to());
+        if (destination < 0) {
+            throw new MalformedOutcomeException();
+        }
+        synchronized (tables) {
+            var to = tables.channel(host, destination);
+            return new Sending(to, to.bundle(Collections.singletonList(send.message())));
+        }
+    }
+
+    private void write(Channel to, int content) {
+        int before = moves.current(state, to.slot());
+        if (content != before) {
+            moves.rewrite(to.slot(), content, to.change(before, content));
+        }
+    }
+
+    private void observe(Ghost<?> first, Action<?> action, Move<?> move, Object read) {
+        var received = Optional.<Packet<?>>ofNullable(read instanceof Packet<?> it ? it : null);
+        var sent = move.sent().stream().<Packet<?>>map(this::packet).toList();
+        var step = new Step.Taken(hosts.get(host), action, received, sent);
+        if (invoker.sees(first, step)) {
+            int slot = tables.ghostSlot();
+            values.write(state, slot, invoker.observe((Ghost<?>) valueOf(slot), step), moves);
+        }
+    }
+}

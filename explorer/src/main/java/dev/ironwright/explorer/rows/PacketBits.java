@@ -1,0 +1,158 @@
+package dev.ironwright.explorer.rows;
+
+import com.google.common.primitives.ImmutableIntArray;
+
+import java.util.Arrays;
+
+/// The *bit form* of a state vector on the duplicating network, which holds one bit for each
+/// packet instead of an id for each channel's content. No content is interned while a search
+/// stays in this form, and both forms of a state have the same fingerprint.
+///
+/// The first channel slot holds a marker. It is followed by two slots for each word of a
+/// [PacketSet].
+public final class PacketBits {
+
+    /// The bits of a word that a slot holds. Slots cannot be negative.
+    static final int SLOT_BITS = Integer.SIZE - 1;
+
+    private static final int MARKER = Integer.MAX_VALUE;
+
+    private final Channels channels;
+    private final PacketNumbers numbers;
+    private final int first;
+
+    /// @param first the first channel slot
+    public PacketBits(Channels channels, int first) {
+        this.channels = channels;
+        this.first = first;
+        numbers = channels.numbers();
+    }
+
+    /// Returns true if a state is in bit form.
+    public boolean isBits(int[] state) {
+        return first < state.length && state[first] == MARKER;
+    }
+
+    /// Returns the number of slots that the bit form uses so far.
+    public int slots() {
+        return first + 1 + 2 * numbers.words();
+    }
+
+    /// Returns the length of a vector with room for all bits.
+    public int width() {
+        return first + 1 + 2 * numbers.maxWords();
+    }
+
+    private long word(int[] state, int index) {
+        int at = first + 1 + 2 * index;
+        return state[at] | (long) state[at + 1] << SLOT_BITS;
+    }
+
+    private void addBits(int[] state, int index, long bits) {
+        int at = first + 1 + 2 * index;
+        state[at] |= (int) bits & Integer.MAX_VALUE;
+        state[at + 1] |= (int) (bits >>> SLOT_BITS);
+    }
+
+    /// Replaces the contents of a set by the packets in flight in a state of either form.
+    public void load(int[] state, PacketSet into) {
+        if (isBits(state)) {
+            var words = into.overwrite(numbers.words());
+            for (int i = 0; i < words.length; i++) {
+                words[i] = word(state, i);
+            }
+        } else {
+            into.overwrite(numbers.words());
+            into.clear();
+            for (var channel : channels.all()) {
+                channel.masks().addAll(state[channel.slot()], into);
+            }
+        }
+    }
+
+    /// Replaces the contents of a set by the packets that only `later` has. Both states must be
+    /// in bit form.
+    public void loadDifference(int[] later, int[] earlier, PacketSet into) {
+        var words = into.overwrite(numbers.words());
+        for (int i = 0; i < words.length; i++) {
+            words[i] = word(later, i) & ~word(earlier, i);
+        }
+    }
+
+    /// Converts a state to bit form in place.
+    ///
+    /// @param inFlight its packets, all of which must have bits
+    public void toBits(int[] state, PacketSet inFlight) {
+        Arrays.fill(state, first, state.length, 0);
+        state[first] = MARKER;
+        for (int i = 0; i < inFlight.words(); i++) {
+            addBits(state, i, inFlight.word(i));
+        }
+    }
+
+    /// Converts a state from bit form in place. The caller must hold the lock on the tables.
+    public void toIds(int[] state) {
+        var bits = state.clone();
+        Arrays.fill(state, first, state.length, 0);
+        for (var channel : channels.all()) {
+            var messages = ImmutableIntArray.builder();
+            for (int message = 0; message < channel.sent(); message++) {
+                int number = channel.number(message);
+                if (number < PacketNumbers.BITS && has(bits, number)) {
+                    messages.add(message);
+                }
+            }
+            state[channel.slot()] = channel.content(messages.build());
+        }
+    }
+
+    private boolean has(int[] state, int number) {
+        return (word(state, number >>> 6) >>> number & 1) != 0;
+    }
+
+    /// Returns the fingerprint delta of sending a bundle in a state in bit form.
+    public long changeBySending(int[] state, Channel channel, int bundle) {
+        long added = 0;
+        boolean changes = false;
+        for (int number : channel.numbersOfBundle(bundle)) {
+            if (!has(state, number)) {
+                added += numbers.terms(number >>> 6)[number & 63];
+                changes = true;
+            }
+        }
+        return changes ? change(state, channel, added) : 0;
+    }
+
+    /// Returns the fingerprint delta of sending the packet with this number in a state in bit form.
+    public long changeBySending(int[] state, int number) {
+        return has(state, number)
+                ? 0
+                : change(state, numbers.channel(number), numbers.terms(number >>> 6)[number & 63]);
+    }
+
+    /// Returns the change of a channel's word when new packets with this sum of terms are added.
+    private long change(int[] state, Channel channel, long added) {
+        long sum = 0;
+        long any = 0;
+        var masks = channel.everSentBits();
+        for (int i = 0; i < masks.length; i += 2) {
+            var terms = numbers.terms((int) masks[i]);
+            long present = word(state, (int) masks[i]) & masks[i + 1];
+            any |= present;
+            for (long bits = present; bits != 0; bits &= bits - 1) {
+                sum += terms[Long.numberOfTrailingZeros(bits)];
+            }
+        }
+        return channel.wordOfTerms(sum + added) - (any == 0 ? 0 : channel.wordOfTerms(sum));
+    }
+
+    /// Sends a bundle in a state in bit form. Returns true if any of its packets is new.
+    public boolean send(int[] state, Channel channel, int bundle) {
+        boolean changes = false;
+        for (int number : channel.numbersOfBundle(bundle)) {
+            changes |= !has(state, number);
+            addBits(state, number >>> 6, 1L << number);
+        }
+        return changes;
+    }
+}

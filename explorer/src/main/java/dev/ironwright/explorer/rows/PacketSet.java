@@ -1,0 +1,70 @@
+package dev.ironwright.explorer.rows;
+
+import java.util.Arrays;
+
+/// A reusable set of packets, as the bits that [PacketNumbers] assigns. Packets that have no bit
+/// are listed individually.
+public final class PacketSet {
+
+    private static final long[] NO_WORDS = {};
+    private static final int[] NO_NUMBERS = {};
+
+    private long[] words = NO_WORDS;
+    private int[] listed = NO_NUMBERS;
+    private int listedCount;
+
+    /// Returns the number of words in the bit set.
+    public int words() {
+        return words.length;
+    }
+
+    /// Returns the bits of the packets from `64 * index` on.
+    public long word(int index) {
+        return index < words.length ? words[index] : 0;
+    }
+
+    /// Returns the number of packets that have no bit.
+    public int listed() {
+        return listedCount;
+    }
+
+    /// Returns the number of the `i`-th packet that has no bit.
+    public int listed(int i) {
+        return listed[i];
+    }
+
+    /// Returns the words for the caller to overwrite, and removes all listed packets.
+    long[] overwrite(int length) {
+        if (length != words.length) {
+            words = new long[length];
+        }
+        listedCount = 0;
+        return words;
+    }
+
+    /// Adds the packets that are in a channel's content `later` but not in `earlier`.
+    public void addDifference(Channel channel, int later, int earlier) {
+        channel.masks().addDifference(later, earlier, this);
+    }
+
+    public void clear() {
+        for (int i = 0; i < words.length; i++) {
+            words[i] = 0;
+        }
+        listedCount = 0;
+    }
+
+    void addBits(int word, long bits) {
+        if (word >= words.length) {
+            words = Arrays.copyOf(words, word + 1);
+        }
+        words[word] |= bits;
+    }
+
+    void addListed(int number) {
+        if (listedCount == listed.length) {
+            listed = Arrays.copyOf(listed, 2 * listedCount + 2);
+        }
+        listed[listedCount++] = number;
+    }
+}

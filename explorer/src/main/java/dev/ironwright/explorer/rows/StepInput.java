@@ -1,0 +1,46 @@
+package dev.ironwright.explorer.rows;
+
+import dev.ironwright.protocols.Message;
+
+/// Describes what the actions of a [RowSource] read besides the acting host's state, so that
+/// they can be looked up packet by packet or evaluated without the tables.
+@SuppressWarnings("ArrayRecordComponent")
+public sealed interface StepInput {
+
+    /// Returns the indexes of the actions in the instance, in transition order.
+    int[] actions();
+
+    /// Actions that read only the state that they change: a host's, or the shared variables.
+    record Own(int[] actions) implements StepInput {}
+
+    /// Actions that also read one other slot: another host, or the shared variables.
+    record Other(int[] actions, int slot) implements StepInput {}
+
+    /// An action on the shared variables that reads the states of these hosts.
+    record AllHosts(int[] actions, int[] hosts) implements StepInput {}
+
+    /// Actions that receive one packet from a channel.
+    record Delivery(int[] actions, Channel channel, PacketRows rows) implements StepInput {}
+
+    /// An action that reads the host's inbox.
+    record Inbox(int[] actions, Inboxes inboxes) implements StepInput {}
+
+    /// Finds the row for the delivery of a single packet.
+    @FunctionalInterface
+    interface PacketRows {
+        Row row(int hostState, int message);
+    }
+
+    /// Numbers the inboxes of one action.
+    interface Inboxes {
+
+        /// Returns the id of the inbox in a state.
+        int inbox(int[] state);
+
+        /// Returns the inbox with this id.
+        Object value(int inbox);
+
+        /// Returns false if the action is known to ignore this message.
+        boolean mayRead(Message message);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.ironwright.explorer.search;
+
+import dev.ironwright.explorer.direct.ActionCounts;
+import dev.ironwright.explorer.direct.DirectPolicy;
+import dev.ironwright.explorer.direct.DirectSteps;
+import dev.ironwright.explorer.direct.DirectSteps.MalformedOutcomeException;
+import dev.ironwright.explorer.direct.DirectValues;
+import dev.ironwright.explorer.ids.PlainHash.NotPlainException;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.rows.StepInput;
+import dev.ironwright.explorer.store.Chunk;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.MistakeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/// Evaluates the steps that read a direct slot, and finds all others in the transition tables.
+final class DirectSuccessors implements Successors {
+
+    private final Tables tables;
+    private final DirectPolicy policy;
+    private final DirectValues values;
+    private final DirectSteps steps;
+    private final TableSuccessors cached;
+    private RowLookup[] lookups = {};
+
+    /// For each lookup, the input of its steps if they are evaluated directly.
+    private @Nullable StepInput[] inputs = {};
+
+    DirectSuccessors(
+            Tables tables,
+            DirectPolicy policy,
+            DirectValues values,
+            TableSuccessors cached,
+            List<ActionCounts> counts) {
+        this.tables = tables;
+        this.policy = policy;
+        this.values = values;
+        this.cached = cached;
+        steps = new DirectSteps(tables, values, counts);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public void begin(Chunk chunk) {
+        if (lookups != cached.lookups()) {
+            lookups = cached.lookups();
+            inputs = new StepInput[lookups.length];
+            for (int i = 0; i < lookups.length; i++) {
+                var source = lookups[i].source();
+                if (IntStream.of(values.slots()).anyMatch(source::reads)) {
+                    inputs[i] = Objects.requireNonNull(source.input());
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean find(Chunk chunk, int index, int[] state, EnabledMoves into) {
+        tables.toIds(state);
+        try {
+            values.load(chunk, index, state);
+        } catch (NotPlainException _) {
+            policy.fail();
+            return false;
+        }
+        try {
+            find(state, into);
+            return true;
+        } catch (NotPlainException | MalformedOutcomeException _) {
+            evaluateInTables(state);
+            policy.fail();
+            return false;
+        } catch (MistakeException e) {
+            if (e.mistake().site().action().isEmpty()) {
+                evaluateInTables(state);
+            }
+            throw e;
+        }
+    }
+
+    private void find(int[] state, EnabledMoves into) {
+        var moves = steps.moves();
+        moves.clear();
+        for (int i = 0; i < lookups.length; i++) {
+            var input = inputs[i];
+            var source = lookups[i].source();
+            if (input == null) {
+                if (!moves.isEmpty()) {
+                    into.add(moves.build());
+                }
+                lookups[i].add(state, into);
+            } else if (source.applies(state)) {
+                steps.evaluate(input, source.host(), state);
+            }
+        }
+        if (!moves.isEmpty()) {
+            into.add(moves.build());
+        }
+    }
+
+    /// Lets the tables report an invalid outcome, with its action and state.
+    private void evaluateInTables(int[] state) {
+        var _ = tables.rowsOf(values.interned(state), new Row[tables.rowsAtMost()]);
+    }
+
+    @Override
+    public StateSink sink(Frontier.Writer writer) {
+        var slots = values.slots();
+        var packed = new int[Math.max(tables.width(), tables.packetBits().width())];
+        var attached = new Object[slots.length];
+        return new StateSink() {
+            @Override
+            public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+                System.arraycopy(state, 0, packed, 0, slotsInUse);
+                for (int i = 0; i < slots.length; i++) {
+                    attached[i] = values.value(slots[i], state[slots[i]]);
+                    packed[slots[i]] = 0;
+                }
+                long number = writer.add(fingerprint, asleep, packed, slotsInUse);
+                writer.attach(slots, attached);
+                return number;
+            }
+
+            @Override
+            public void reachedFrom(long from, int ordinal) {
+                writer.reachedFrom(from, ordinal);
+            }
+        };
+    }
+
+    @Override
+    public int[] interned(int[] state) {
+        return values.interned(state);
+    }
+
+    @Override
+    public void release() {
+        values.release();
+    }
+}

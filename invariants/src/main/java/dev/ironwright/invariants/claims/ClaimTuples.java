@@ -1,0 +1,132 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Evaluates all tuples of one claim in a state, without caching. Thread-safe.
+final class ClaimTuples {
+
+    private final Tables tables;
+    private final ObservedParts places;
+    private final ClaimTable.Part claim;
+    private final @Nullable ObservedPart candidates;
+    private volatile Ranges ranges = new Ranges(-1, new ObservedPart[0][]);
+
+    /// The parts that each component ranges over; null if it does not depend on the state.
+    ///
+    /// @param kinds the value of [Tables#kinds] for which they are complete
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Ranges(int kinds, ObservedPart[][] parts) {}
+
+    ClaimTuples(Tables tables, ObservedParts places, ClaimTable.Part claim) {
+        this.tables = tables;
+        this.places = places;
+        this.claim = claim;
+        candidates = claim.candidates().orElse(null);
+    }
+
+    /// Returns true if all tuples hold.
+    boolean holds(int[] before, int[] state, SlotValues decoder) {
+        return claim.evaluator()
+                        .firstFailure(
+                                values(before, state, decoder), candidates(before, state, decoder))
+                == null;
+    }
+
+    /// Reports every failing tuple.
+    void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
+        claim.evaluator()
+                .failures(values(before, state, tables), candidates(before, state, tables), into);
+    }
+
+    private List<?> candidates(int[] before, int[] state, SlotValues decoder) {
+        return candidates == null
+                ? List.of()
+                : (List<?>) candidates.valueIn(before, state, decoder);
+    }
+
+    /// Returns true if the claim may depend on a channel, including those that do not exist yet.
+    boolean readsChannels() {
+        return readsChannels(claim.type());
+    }
+
+    static boolean readsChannels(ClaimType type) {
+        return Stream.concat(type.components().stream(), type.witness().stream())
+                .anyMatch(ClaimTuples::readsChannels);
+    }
+
+    private static boolean readsChannels(Component component) {
+        return switch (component) {
+            case Component.Packets _,
+                    Component.AllPackets _,
+                    Component.AllCopies _,
+                    Component.Inboxes _ ->
+                    true;
+            case Component.Abstraction(var _, var refinement) -> readsChannels(refinement);
+            case Component.OfState _, Component.TheBounds _, Component.Values _ -> false;
+        };
+    }
+
+    /// Returns true if the claim may depend on this slot, which must not be a channel.
+    boolean reads(int slot) {
+        return candidates != null && candidates.reads(slot)
+                || Stream.of(parts())
+                        .filter(Objects::nonNull)
+                        .flatMap(Stream::of)
+                        .anyMatch(part -> part.reads(slot));
+    }
+
+    private Object[][] values(int[] before, int[] state, SlotValues decoder) {
+        var parts = parts();
+        var values = claim.evaluator().newRanges();
+        for (int i = 0; i < parts.length; i++) {
+            if (parts[i] != null) {
+                values[i] = values(parts[i], before, state, decoder);
+            }
+        }
+        return values;
+    }
+
+    private static Object[] values(
+            ObservedPart[] parts, int[] before, int[] state, SlotValues decoder) {
+        if (parts.length > 0 && parts[0] instanceof ObservedPart.Packets) {
+            var packets = new ArrayList<Object>();
+            for (var part : parts) {
+                packets.addAll(part.values(part.view(before, state)));
+            }
+            return packets.toArray();
+        }
+        var values = new Object[parts.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = parts[i].valueIn(before, state, decoder);
+        }
+        return values;
+    }
+
+    private ObservedPart[][] parts() {
+        var known = ranges;
+        return known.kinds == tables.kinds() ? known.parts : findParts();
+    }
+
+    private ObservedPart[][] findParts() {
+        synchronized (tables) {
+            var components = claim.type().components();
+            var parts = new ObservedPart[components.size()][];
+            for (int i : claim.evaluator().stateComponents()) {
+                parts[i] = places.of(components.get(i)).toArray(ObservedPart[]::new);
+            }
+            ranges = new Ranges(tables.kinds(), parts);
+            return parts;
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.rows.PacketSet;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.Tables;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The [PacketCheck]s for the claims of a [ClaimTable], indexed by what they read.
+final class PacketChecks {
+
+    private final Tables tables;
+    private final PacketCheck[] all;
+
+    /// The checks whose subject reads each slot that is not a channel.
+    private final PacketCheck[][] bySlot;
+
+    /// The checks that quantify over single packets.
+    private final PacketCheck[] overPackets;
+
+    private final Readers[] ofChannels;
+
+    /// A part that reads channels, and the checks that must be repeated when it changes.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Readers(ObservedPart part, PacketCheck[] checks) {}
+
+    /// Callers must hold the lock on the tables.
+    PacketChecks(Tables tables, ObservedParts places, List<PacketClaim> claims) {
+        this.tables = tables;
+        var checks = new ArrayList<PacketCheck>();
+        var readers = new LinkedHashMap<ObservedPart, List<PacketCheck>>();
+        var bySubject = new LinkedHashMap<Optional<ObservedPart>, List<PacketClaim>>();
+        var pairs = claims.stream().filter(claim -> claim.packets().size() == 2).toList();
+        if (!pairs.isEmpty()) {
+            checks.add(new PacketTupleCheck(tables, null, pairs));
+        }
+        for (var claim : claims) {
+            for (var subject : subjects(claim, places)) {
+                if (claim.set() >= 0) {
+                    var set = places.of(claim.components().get(claim.set())).getFirst();
+                    checks.add(new PacketSetCheck(tables, subject.orElse(null), set, claim));
+                    readers.computeIfAbsent(set, _ -> new ArrayList<>()).add(checks.getLast());
+                } else if (claim.packets().size() == 1) {
+                    bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(claim);
+                }
+            }
+        }
+        bySubject.forEach((subject, same) ->
+                checks.add(new PacketTupleCheck(tables, subject.orElse(null), same)));
+        checks.stream()
+                .filter(check -> check.subject instanceof ObservedPart.Abstract)
+                .forEach(check ->
+                        readers.computeIfAbsent(check.subject, _ -> new ArrayList<>()).add(check));
+        all = checks.toArray(PacketCheck[]::new);
+        bySlot =
+                IntStream.range(0, tables.firstChannelSlot())
+                        .mapToObj(slot ->
+                                select(check -> check.subject != null && check.subject.reads(slot)))
+                        .toArray(PacketCheck[][]::new);
+        overPackets = select(check -> !(check instanceof PacketSetCheck it) || it.isOverPackets());
+        ofChannels =
+                readers.entrySet().stream()
+                        .map(each ->
+                                new Readers(
+                                        each.getKey(), each.getValue().toArray(PacketCheck[]::new)))
+                        .toArray(Readers[]::new);
+    }
+
+    private static List<Optional<ObservedPart>> subjects(PacketClaim claim, ObservedParts places) {
+        return claim.subject() < 0
+                ? List.of(Optional.empty())
+                : places.of(claim.components().get(claim.subject())).stream()
+                        .map(Optional::of)
+                        .toList();
+    }
+
+    private PacketCheck[] select(Predicate<PacketCheck> wanted) {
+        return Stream.of(all).filter(wanted).toArray(PacketCheck[]::new);
+    }
+
+    /// Returns true if the claims hold in a state, assuming nothing about earlier states.
+    boolean allHold(Arrival state) {
+        return allHold(all, state);
+    }
+
+    /// Returns true if the claims hold in a state, given that they held in its predecessor.
+    boolean stillHold(Arrival state, int[] before) {
+        boolean channelsChanged = false;
+        for (int i = 0; i < state.changes(); i++) {
+            int slot = state.changed(i);
+            if (slot >= bySlot.length) {
+                channelsChanged = true;
+            } else if (!allHold(bySlot[slot], state)) {
+                return false;
+            }
+        }
+        if (!channelsChanged) {
+            return true;
+        }
+        for (var readers : ofChannels) {
+            if (!keeps(readers.part, state, before) && !allHold(readers.checks, state)) {
+                return false;
+            }
+        }
+        return overPackets.length == 0 || hold(overPackets, state.newPackets(tables), state);
+    }
+
+    private boolean keeps(ObservedPart part, Arrival state, int[] before) {
+        for (int i = 0; i < state.changes(); i++) {
+            int slot = state.changed(i);
+            if (slot >= bySlot.length && !part.keeps(slot, before, state.state())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean allHold(PacketCheck[] checks, Arrival state) {
+        return checks.length == 0 || hold(checks, state.packets(tables), state);
+    }
+
+    private static boolean hold(PacketCheck[] checks, PacketSet packets, Arrival state) {
+        for (var check : checks) {
+            if (!check.holds(packets, state)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

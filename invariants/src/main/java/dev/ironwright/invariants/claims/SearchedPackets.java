@@ -1,0 +1,226 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.explorer.rows.PacketSet;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.internal.collect.ObservedList;
+import dev.ironwright.protocols.model.ClaimType;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The list of a `Packets` component during one evaluation, which records how the claim reads it.
+///
+/// `contains`, `isEmpty`, and streams that start with `filter` or end with a match operation
+/// become [PacketQuery]s, provided that their functions capture only immutable values. Any other
+/// access reads the entire list.
+final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedList, RandomAccess {
+
+    /// The result of a stream stage for a packet that an earlier filter has removed.
+    private static final Object REMOVED = new Object();
+
+    private final Tables tables;
+    private final ClaimType owner;
+    private final Class<?> messageType;
+    private final Immutability immutability;
+
+    // Both are emptied when the evaluation ends, because retained functions can refer to this list.
+    private List<? extends Packet<?>> packets;
+    private List<PacketQuery> queries = new ArrayList<>();
+    private boolean finished;
+
+    /// True if the claim has read the entire list, or a retained function has accessed it at all.
+    private volatile boolean readEntirely;
+
+    /// @param owner the claim to report if a search hangs
+    /// @param input another input of the evaluation, which is known to be immutable
+    SearchedPackets(
+            Tables tables,
+            ClaimType owner,
+            Class<?> messageType,
+            Packets<?> all,
+            @Nullable Object input) {
+        this.tables = tables;
+        this.owner = owner;
+        this.messageType = messageType;
+        packets = all.all();
+        immutability = new Immutability(tables.instance().bounds(), input);
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    Packets<?> packets() {
+        return new Packets(this);
+    }
+
+    /// Ends the evaluation, and returns the queries on which it depended, or empty if it depended
+    /// on the entire list.
+    ///
+    /// @param inFlight all packets of the state
+    Optional<List<PacketQuery>> finish(PacketSet inFlight) {
+        finished = true;
+        var all = List.copyOf(queries);
+        packets = List.of();
+        queries = List.of();
+        boolean repeatable =
+                !readEntirely && all.stream().allMatch(it -> it.recordAnswer(inFlight));
+        return repeatable ? Optional.of(all) : Optional.empty();
+    }
+
+    /// Applies the predicate of a query to the packet with this number. Returns empty if it throws
+    /// or reads this list, which a new evaluation of the claim must then handle.
+    Optional<Boolean> test(Predicate<Packet<?>> matches, int number) {
+        var packet = tables.packetNumbers().packet(number);
+        var watch = tables.invoker().watch();
+        watch.enter(owner.record(), "holds");
+        try {
+            boolean result = messageType.isInstance(packet.message()) && matches.test(packet);
+            return readEntirely ? Optional.empty() : Optional.of(result);
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError _) {
+            return Optional.empty();
+        } finally {
+            watch.leave();
+        }
+    }
+
+    private void record(Predicate<Packet<?>> matches, boolean needsAll) {
+        // On an ordered network, equal sets of packets can be listed in different orders.
+        if (finished || needsAll && tables.instance().setup().network().ordered()) {
+            readEntirely = true;
+        } else {
+            queries.add(new PacketQuery(this, matches, needsAll));
+        }
+    }
+
+    @Override
+    public Packet<?> get(int index) {
+        readEntirely = true;
+        return packets.get(index);
+    }
+
+    @Override
+    public int size() {
+        readEntirely = true;
+        return packets.size();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        record(_ -> true, false);
+        return packets.isEmpty();
+    }
+
+    @Override
+    public boolean contains(@Nullable Object wanted) {
+        if (wanted != null && immutability.isEvident(wanted)) {
+            record(wanted::equals, false);
+        } else {
+            readEntirely = true;
+        }
+        return packets.contains(wanted);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public Stream<Packet<?>> stream() {
+        if (finished) {
+            readEntirely = true;
+        }
+        return (Stream<Packet<?>>) new Stage(packets.stream(), packet -> packet, false).proxy();
+    }
+
+    /// A stream of the packets after some pure `filter` and `map` operations.
+    private final class Stage implements InvocationHandler {
+
+        private final Stream<?> stream;
+
+        /// Returns the element that a packet becomes, or [#REMOVED].
+        private final Function<Packet<?>, @Nullable Object> element;
+
+        private final boolean filtered;
+
+        Stage(Stream<?> stream, Function<Packet<?>, @Nullable Object> element, boolean filtered) {
+            this.stream = stream;
+            this.element = element;
+            this.filtered = filtered;
+        }
+
+        Stream<?> proxy() {
+            return (Stream<?>)
+                    Proxy.newProxyInstance(
+                            SearchedPackets.class.getClassLoader(),
+                            new Class<?>[] {Stream.class},
+                            this);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+                throws Throwable {
+            var function = arguments != null && arguments.length == 1 ? arguments[0] : null;
+            switch (function != null && immutability.isEvident(function) ? method.getName() : "") {
+                case "filter" -> {
+                    var test = (Predicate<Object>) Objects.requireNonNull(function);
+                    return new Stage(
+                                    stream.filter(test),
+                                    then(it -> test.test(it) ? it : REMOVED),
+                                    true)
+                            .proxy();
+                }
+                case "map" -> {
+                    var mapper = (Function<Object, Object>) Objects.requireNonNull(function);
+                    return new Stage(stream.map(mapper), then(mapper), filtered).proxy();
+                }
+                case "anyMatch", "noneMatch" ->
+                        search((Predicate<Object>) Objects.requireNonNull(function), true);
+                case "allMatch" ->
+                        search((Predicate<Object>) Objects.requireNonNull(function), false);
+                default -> readRemaining();
+            }
+            try {
+                return method.invoke(stream, arguments);
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNull(e.getCause());
+            }
+        }
+
+        // A stream can have null elements, which the claim's own function then receives.
+        @SuppressWarnings({"ReferenceEquality", "NullAway"})
+        private Function<Packet<?>, @Nullable Object> then(Function<Object, Object> next) {
+            var previous = element; // The result must not retain the stream.
+            return packet -> {
+                var value = previous.apply(packet);
+                return value == REMOVED ? REMOVED : next.apply(value);
+            };
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private void search(Predicate<Object> test, boolean wanted) {
+            var matching = then(it -> test.test(it) == wanted ? it : REMOVED);
+            record(packet -> matching.apply(packet) != REMOVED, false);
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private void readRemaining() {
+            if (filtered) {
+                var remaining = element;
+                record(packet -> remaining.apply(packet) != REMOVED, true);
+            } else {
+                readEntirely = true;
+            }
+        }
+    }
+}
