@@ -257,11 +257,10 @@ public final class Build {
         var check =
                 Stream.of(
                         List.of("@" + root.resolve(".mvn/collector.options")),
-                        program,
-                        // From its sources, so that the compiler is among the classes.
-                        List.of("check", root.resolve(TRAINED).toString()),
-                        List.of("--set", "resourceManagers=7"),
-                        List.of("--format", "json"));
+                        List.of("-cp", app.resolve("ironwright.jar").toString()),
+                        List.of(
+                                "dev.ironwright.launcher.Training",
+                                root.resolve(TRAINED).toString()));
         var window =
                 Stream.of(
                         List.of("--module-path", app.resolve("javafx").toString()),

@@ -1,0 +1,31 @@
+package dev.ironwright.launcher;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The training run for the ahead-of-time cache. It checks one small model for each kind of
+/// successor generation, so that the JVM starts with their classes and method profiles.
+public final class Training {
+
+    private static final List<String> BUILT_IN =
+            List.of(
+                    "raft --set candidates=0",
+                    "ring-buffer --set writers=3 --set size=4 --set numbers=200",
+                    "lamport-mutex --set lastTime=6");
+
+    private Training() {}
+
+    /// @param args the source folder of `two-phase-commit`, which makes the compiler run too
+    public static void main(String[] args) {
+        int exit = check(args[0], "--set", "resourceManagers=6", "--format", "json");
+        for (var model : BUILT_IN) {
+            exit = Math.max(exit, check(model.split(" ", -1)));
+        }
+        System.exit(exit);
+    }
+
+    private static int check(String... options) {
+        var words = Stream.concat(Stream.of("check"), Stream.of(options));
+        return Main.run(words.toArray(String[]::new), System.out, System.err);
+    }
+}
