@@ -5,7 +5,7 @@
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
 # --write       puts the table into docs/benchmarks.md
-# --large       instead: throughput and cache memory of the large IronRSL and IronKV models, SECONDS each
+# --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
@@ -74,7 +74,7 @@ if [ -n "$start" ]; then
   exit
 fi
 
-if [ -n "$allocation$tuples$large$servers$stores" ]; then
+if [ -n "$allocation$tuples$servers$stores" ]; then
   say "Building the benchmarks …"
   "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl launcher/benchmarks -am package \
     dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
@@ -95,24 +95,6 @@ if [ -n "$tuples" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put tuples <"$work/report"
-  exit
-fi
-
-if [ -n "$large" ]; then
-  {
-    echo '| model | distinct | generated | depth | ended | seconds | distinct/s | generated/s | host steps | states per host step | tables |'
-    echo '|---|---|---|---|---|---|---|---|---|---|---|'
-    for model in iron-rsl:large iron-kv:large; do
-      "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx16g -XX:+UseTransparentHugePages \
-        -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
-        dev.ironwright.benchmarks.Larger "$large" 2 "$model"
-    done
-    echo
-    echo "Two workers, at most $large s each. Measured with \`./ironwright bench --large $large\`"
-    machine
-  } >"$work/report"
-  cat "$work/report"
-  [ -z "$write" ] || put large <"$work/report"
   exit
 fi
 
@@ -240,19 +222,52 @@ reads() { # words, threads
     "$here/src/main/java/dev/ironwright/benchmarks/RandomReads.java" "$1" "$2"
 }
 
+ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
+
 "$root/ironwright" list >/dev/null # builds what is missing
+
+if [ -n "$large" ]; then
+  searches=(iron-rsl:large iron-kv:large 'iron-kv:large --property RangeMovesTwice')
+  for _ in $(seq "$repeat"); do
+    for i in "${!searches[@]}"; do
+      # Exit code 78 means that the time limit stopped the search.
+      # shellcheck disable=SC2086 # the arguments are words
+      /usr/bin/time -o "$work/cost" -f '%e %U %S %M' "$root/ironwright" check ${searches[i]} --workers 2 \
+        --symmetry off --por off --max-time "${large}s" --format json >"$work/out" 2>"$work/err" || [ $? = 78 ]
+      echo "$(number distinctStates <"$work/out") $(number seconds <"$work/out") $(cost)" |
+        awk '{printf "%d %d %d\n", $1 / $2, $1, $5}' >>"$work/large.$i"
+    done
+  done
+  {
+    echo '| search | distinct | distinct/s | peak |'
+    echo '|---|---|---|---|'
+    for i in "${!searches[@]}"; do
+      read -r 'rates[i]' distinct mib < <(medians "$work/large.$i")
+      echo "| \`${searches[i]}\` | $distinct | ${rates[i]} | $mib MiB |"
+    done
+    echo
+    echo "With all claims, IronKV reaches $((100 * rates[1] / rates[2])) % of its rate with one goal."
+    echo
+    echo "Medians of $repeat alternating runs of $large s, with two workers and no reductions. Measured with \`./ironwright bench --large $large\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put large <"$work/report"
+  exit
+fi
+
 with_spin=''
 if command -v spin >/dev/null && command -v gcc >/dev/null; then with_spin=yes; else
   say "Skipping SPIN. Install spin and gcc to include it."
 fi
 
-table=$work/table
-{
-  echo '| workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | SPIN exact | SPIN / 1 worker | SPIN / 2 workers | CPU, 1 worker | CPU, SPIN | TLC, 2 workers | TLC / 2 workers | of random reads | peak, 1 worker | peak, SPIN |'
-  echo '|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|'
-} >"$table"
-
-ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
+# Each table has only the workloads that its peer can run.
+with_peer=$work/spin.md alone=$work/alone.md with_tlc=$work/tlc.md
+header() { echo "| $1 |" && echo "| $1 |" | sed 's/[^|]\{1,\}/---/g'; }
+columns='workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | of random reads'
+header "$columns | SPIN | SPIN / 1 worker | SPIN / 2 workers | peak, SPIN" >"$with_peer"
+header "$columns" >"$alone"
+header 'workload | TLC, 2 workers | TLC / 2 workers' >"$with_tlc"
 
 while IFS='|' read -r name arguments distinct generated model; do
   case $name in *"$only"*) ;; *) continue ;; esac
@@ -277,11 +292,10 @@ while IFS='|' read -r name arguments distinct generated model; do
   read -r two _ < <(medians "$work/2")
   read -r inside _ < <(medians "$work/4")
   read -r rate _ < <(medians "$work/reads.$words")
-  beside='– | – | –' spun='–' peak='–' slower='– | –'
+  beside='' table=$alone
   if [ -n "$model" ]; then
-    read -r seconds spun peak < <(medians "$work/3")
-    beside="$seconds s | $(ratio "$seconds" "$one") | $(ratio "$seconds" "$two")"
-    spun="$spun s" peak="$peak MiB"
+    read -r seconds _ peak < <(medians "$work/3")
+    beside=" $seconds s | $(ratio "$seconds" "$one") | $(ratio "$seconds" "$two") | $peak MiB |" table=$with_peer
   fi
   case $tlc:$name in
   :*) ;;
@@ -289,19 +303,20 @@ while IFS='|' read -r name arguments distinct generated model; do
     rm -f "$work/5"
     tlc "${name##* }" "$work/5"
     read -r slow _ <"$work/5"
-    slower="$slow s | $(ratio "$slow" "$two")"
+    echo "| $name | $slow s | $(ratio "$slow" "$two") |" >>"$with_tlc"
     ;;
   esac
   reads=$(awk -v g="$made" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
   speed=$(awk -v d="$distinct" -v t="$two" 'BEGIN {printf "%.2f M", d / t / 1e6}')
-  echo "| $name | $distinct | $one s | $two s | $(ratio "$one" "$two") | $speed | $beside | $busy s | $spun | $slower | $reads | $mib MiB | $peak |" \
+  echo "| $name | $distinct | $one s | $two s | $(ratio "$one" "$two") | $speed | $busy s | $mib MiB | $reads |$beside" \
     >>"$table"
 done <<<"$workloads"
 
 {
-  cat "$table"
-  echo
-  echo "Medians of $repeat alternating runs (TLC: one run), including JVM start-up."
+  for table in "$with_peer" "$alone" "$with_tlc"; do
+    [ "$(wc -l <"$table")" -le 2 ] || { cat "$table" && echo; }
+  done
+  echo "Medians of $repeat alternating runs${tlc:+ (TLC: one run)}, including JVM start-up."
   echo
   [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
   echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times\`"
