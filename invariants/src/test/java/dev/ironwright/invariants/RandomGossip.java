@@ -156,7 +156,7 @@ final class RandomGossip implements Protocol<RandomGossip.Bounds> {
             boolean hasSecond = all.all().contains(second);
             return all.isEmpty()
                     || !hasFirst && !hasSecond
-                    || bounds.pick(6, node, hasFirst, hasSecond) != 0;
+                    || bounds.pick(Math.max(6, bounds.rarity / 16), node, hasFirst, hasSecond) != 0;
         }
     }
 

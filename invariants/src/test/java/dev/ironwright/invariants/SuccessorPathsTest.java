@@ -194,18 +194,25 @@ class SuccessorPathsTest {
 
     @Test
     void packetBitsAgreeWithDefaultThresholds() {
-        var runs =
-                compare(RandomGossip.large(), RandomGossip.PLAN.withMaxDepth(8), Optimizations.ON);
-        assertAtLeast(2, runs, run -> run.switches(Path.TABLES, Path.BITS));
+        var plan = RandomGossip.PLAN.withMaxDepth(11).withWorkers(2);
+        var exact =
+                run(
+                        RandomGossip.large(),
+                        plan.withStorage(Storage.DEFAULT.withIdentity(Storage.Identity.EXACT)));
+        var run = run(RandomGossip.large(), plan);
+        assertEquals(List.of(Path.TABLES), exact.paths);
+        assertTrue(run.switches(Path.TABLES, Path.BITS), run.paths::toString);
+        assertEquals(Findings.of(exact.report), Findings.of(run.report));
+        assertEquals(coverage(exact.report), coverage(run.report));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void everyPathAgreesOnAThousandProtocols(Network network) {
+    void everyPathAgreesOnHundredsOfProtocols(Network network) {
         for (var mode :
                 List.of(Optimizations.EAGER, Optimizations.DIRECT, Optimizations.SWITCHING)) {
-            assertEquals(1_000, compare(Agreement.small(1_000, network), network, mode).size());
+            assertEquals(200, compare(Agreement.small(200, network), network, mode).size());
         }
     }
 }

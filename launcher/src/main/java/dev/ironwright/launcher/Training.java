@@ -15,6 +15,8 @@ public final class Training {
 
     private Training() {}
 
+    /// Checks the models, and exits with status 0 if all hold.
+    ///
     /// @param args the source folder of `two-phase-commit`, which makes the compiler run too
     public static void main(String[] args) {
         int exit = check(args[0], "--set", "resourceManagers=6", "--format", "json");

@@ -49,8 +49,36 @@ public final class Bundle extends Moves {
     }
 
     /// Returns the rows in transition order.
-    public List<Row> rows() {
+    public List<Row> allRows() {
         return rows;
+    }
+
+    /// Returns the number of non-empty rows.
+    ///
+    /// @deprecated use [#allRows]
+    @Deprecated
+    public int rows() {
+        return nonEmpty().size();
+    }
+
+    /// Returns a non-empty row.
+    ///
+    /// @deprecated use [#allRows]
+    @Deprecated
+    public Row row(int i) {
+        return nonEmpty().get(i);
+    }
+
+    /// Returns the index of a non-empty row's first transition in this bundle.
+    ///
+    /// @deprecated use [#ordinalAt]
+    @Deprecated
+    public int ordinal(int i) {
+        return nonEmpty().subList(0, i).stream().mapToInt(Row::size).sum();
+    }
+
+    private List<Row> nonEmpty() {
+        return rows.stream().filter(row -> row.size > 0).toList();
     }
 
     /// Returns the row that contains a move.

@@ -139,7 +139,12 @@ public final class Channel {
         return rows[tick + 1];
     }
 
-    /// Like [#rows], keyed by receiver state and message.
+    /// Returns the delivery rows of the actions that read no clock.
+    public RowMap rows() {
+        return rows[0];
+    }
+
+    /// Like [#rows(int)], keyed by receiver state and message.
     public RowMap packetRows(int tick) {
         return packetRows[tick + 1];
     }

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,14 @@ public interface Monitor {
     /// `e` has bit `e + 1`. The array must not be modified.
     default long[] rightEvents(int context) {
         return NO_EVENTS;
+    }
+
+    /// Returns true if the event is cached as satisfying all step claims in this context.
+    ///
+    /// @deprecated the search calls [#rightEvents] instead
+    @Deprecated
+    default boolean knownRight(int context, int event) {
+        return BitSet.valueOf(rightEvents(context)).get(event + 1);
     }
 
     /// Returns true if [#direct] is supported.

@@ -74,7 +74,7 @@ public final class RowCounts {
     public void flushBundles() {
         flushes.forEach(Runnable::run);
         for (var bundle : bundles) {
-            bundle.rows().rows().forEach(row -> visit(row.id(), bundleVisits[bundle.id()]));
+            bundle.rows().allRows().forEach(row -> visit(row.id(), bundleVisits[bundle.id()]));
             bundleVisits[bundle.id()] = 0;
         }
     }

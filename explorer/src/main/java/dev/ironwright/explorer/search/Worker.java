@@ -297,7 +297,7 @@ public class Worker {
 
     private void checkAllSteps(int parent, Bundle bundle, int first) {
         int ordinal = first;
-        for (var row : bundle.rows()) {
+        for (var row : bundle.allRows()) {
             for (int t = 0; t < row.size(); t++) {
                 tables.apply(parents[parent], row, t, next);
                 var _ = checkStep(parent, ordinal++, false);
