@@ -13,7 +13,6 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
@@ -45,7 +44,7 @@ public final class DirectSteps {
     private final ModelInvoker invoker;
     private final DirectValues values;
     private final ActionCounts[] counts;
-    private final List<HostId> hosts;
+
     private final boolean consumes;
     private final @Nullable Ghost<?> ghost;
     private final Map<Equivalence.Wrapper<Packet<?>>, Sending> sendings = new HashMap<>();
@@ -77,7 +76,7 @@ public final class DirectSteps {
         this.values = values;
         this.counts = counts.toArray(ActionCounts[]::new);
         invoker = tables.invoker();
-        hosts = tables.instance().hosts();
+
         consumes = tables.instance().setup().network().consumes();
         ghost = tables.instance().setup().ghost().orElse(null);
         equivalence = StateEquivalence.of(tables.instance().model());
@@ -103,7 +102,7 @@ public final class DirectSteps {
         Object read;
         if (input instanceof StepInput.Other other) {
             otherSlot = other.slot();
-            read = otherSlot < hosts.size() ? at(otherSlot) : valueOf(otherSlot);
+            read = otherSlot < tables.hosts() ? at(otherSlot) : valueOf(otherSlot);
         } else if (input instanceof StepInput.Delivery delivery) {
             deliver(delivery, self);
             return;
@@ -147,7 +146,7 @@ public final class DirectSteps {
     }
 
     private At<Object> at(int slot) {
-        return new At<>(hosts.get(slot), valueOf(slot));
+        return new At<>(tables.hostId(slot), valueOf(slot));
     }
 
     private void step(ActionCounts counted, Object self, Object read) {
@@ -212,7 +211,7 @@ public final class DirectSteps {
 
     private void writeOther(Object written) {
         if (otherSlot < 0
-                || otherSlot < hosts.size()
+                || otherSlot < tables.hosts()
                         && !tables.instance().role(otherSlot).state().isInstance(written)) {
             throw new MalformedOutcomeException();
         }
@@ -220,7 +219,7 @@ public final class DirectSteps {
     }
 
     private Packet<?> packet(Outcome.Send send) {
-        return new Packet<>(hosts.get(host), send.to(), send.message());
+        return new Packet<>(tables.hostId(host), send.to(), send.message());
     }
 
     private void send(Outcome.Send send) {
@@ -253,7 +252,7 @@ public final class DirectSteps {
     private void observe(Ghost<?> first, Action<?> action, Move<?> move, Object read) {
         var received = Optional.<Packet<?>>ofNullable(read instanceof Packet<?> it ? it : null);
         var sent = move.sent().stream().<Packet<?>>map(this::packet).toList();
-        var step = new Step.Taken(hosts.get(host), action, received, sent);
+        var step = new Step.Taken(tables.hostId(host), action, received, sent);
         if (invoker.sees(first, step)) {
             int slot = tables.ghostSlot();
             values.write(state, slot, invoker.observe((Ghost<?>) valueOf(slot), step), moves);

@@ -141,6 +141,7 @@ public final class DirectValues implements SlotValues {
         var known = recent[slot];
         if (known != null) {
             try {
+
                 long word = hash.of(value);
                 int index = (int) word & RecentIds.SIZE - 1;
                 if (known.words[index] != word || known.ids[index] == 0) {

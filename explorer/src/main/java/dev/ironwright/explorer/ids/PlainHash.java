@@ -99,6 +99,7 @@ public final class PlainHash {
     }
 
     /// Like [#of(Object)], and stores the components of a record for [#ofSimilar].
+    @SuppressWarnings("ReferenceEquality")
     public long remember(Object value, Components into) {
         if (value.getClass() != into.type) {
             into.type = value.getClass();
@@ -114,8 +115,11 @@ public final class PlainHash {
         long hash = record.name;
         for (int i = 0; i < into.values.length; i++) {
             var component = record.component(value, i);
-            into.values[i] = component;
-            into.hashes[i] = of(component, record.fields[i]);
+            // Consecutive states are often siblings, and share most components.
+            if (component == null || component != into.values[i]) {
+                into.hashes[i] = of(component, record.fields[i]);
+                into.values[i] = component;
+            }
             hash = StableHash.sequence(hash, into.hashes[i]);
         }
         return hash;
@@ -226,7 +230,10 @@ public final class PlainHash {
     }
 
     private long element(@Nullable Object value) {
-        return value instanceof Integer number ? RecordHash.ofInt(number) : of(value, null);
+        if (value instanceof Integer number) {
+            return RecordHash.ofInt(number);
+        }
+        return value instanceof Boolean truth ? truth ? TRUE : FALSE : of(value, null);
     }
 
     /// The empty string has the hash 0, so a set or `Optional` has the same hash without it.

@@ -21,6 +21,7 @@ import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.NoHost;
 import dev.ironwright.explorer.tables.Journal.Question;
 import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.model.Cell;
@@ -38,6 +39,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The transition tables of a model: they encode states as vectors of interned value ids, and
 /// cache the transitions for each combination of action inputs as a [Row].
@@ -54,9 +56,14 @@ public final class Tables implements SlotValues {
     private final Optional<Trace> leadIn;
     private final Optimizations optimizations;
     private final int hosts;
-    private final List<Local> locals;
+    private final Local[] locals;
     private final List<Interner> states;
     private final Interner shared;
+
+    /// The values of each host, and of the shared and ghost variables.
+    private final Interner[] bySlot;
+
+    private final HostId[] hostIds;
     private final Cells cells;
     private final ModelInvoker steps;
     private final Ghosts ghosts;
@@ -107,7 +114,8 @@ public final class Tables implements SlotValues {
         locals =
                 IntStream.range(0, Math.max(1, hosts))
                         .mapToObj(host -> hosts == 0 ? new NoHost(instance) : instance.local(host))
-                        .toList();
+                        .toArray(Local[]::new);
+        hostIds = instance.hosts().toArray(HostId[]::new);
         var equivalence = StateEquivalence.of(instance.model());
         shared = new Interner("shared", equivalence);
         states =
@@ -116,6 +124,9 @@ public final class Tables implements SlotValues {
                         .toList();
         steps = new ModelInvoker(instance);
         ghosts = new Ghosts(this, steps, instance.setup().ghost(), journal);
+        bySlot =
+                Stream.concat(states.stream(), Stream.of(shared, ghosts.values()))
+                        .toArray(Interner[]::new);
         cells = new Cells(this, steps);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
@@ -163,7 +174,12 @@ public final class Tables implements SlotValues {
 
     /// Returns the context that the actions of a host receive.
     public Local local(int host) {
-        return locals.get(host);
+        return locals[host];
+    }
+
+    /// Returns the id of the host with this index.
+    public HostId hostId(int host) {
+        return hostIds[host];
     }
 
     /// Returns the length of a state vector, with room for all possible channels.
@@ -266,10 +282,7 @@ public final class Tables implements SlotValues {
 
     /// Returns the values of a host, or of the shared or ghost variables.
     public Interner values(int slot) {
-        if (slot < hosts) {
-            return states.get(slot);
-        }
-        return slot == sharedSlot() ? shared : ghosts.values();
+        return bySlot[slot];
     }
 
     public PacketBits packetBits() {

@@ -62,7 +62,7 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
         var all = new Object[hosts.size()];
         for (int i = 0; i < all.length; i++) {
             int host = hosts.get(i);
-            all[i] = new At<>(tables.instance().hosts().get(host), slots.value(host, state[host]));
+            all[i] = new At<>(tables.hostId(host), slots.value(host, state[host]));
         }
         return List.of(all);
     }

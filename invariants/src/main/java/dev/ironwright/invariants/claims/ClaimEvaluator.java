@@ -166,7 +166,7 @@ public final class ClaimEvaluator {
                 watch.enter(type.record(), method);
                 var claim = construct(tuple);
                 count++;
-                boolean fails = evaluate(claim, candidates);
+                boolean fails = answerOrReport(claim, candidates);
                 var listener = onEvaluation;
                 if (listener != null) {
                     listener.accept(new Evaluation(claim, candidates, fails));
@@ -309,13 +309,13 @@ public final class ClaimEvaluator {
         var watch = tables.invoker().watch();
         watch.enter(type.record(), method);
         try {
-            return evaluate(claim, candidates);
+            return answerOrReport(claim, candidates);
         } finally {
             watch.leave();
         }
     }
 
-    private boolean evaluate(Claim claim, List<?> candidates) {
+    private boolean answerOrReport(Claim claim, List<?> candidates) {
         try {
             return answer(claim, candidates);
         } catch (MistakeException e) {

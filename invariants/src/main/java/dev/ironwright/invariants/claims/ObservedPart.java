@@ -114,7 +114,7 @@ public sealed interface ObservedPart
 
         @Override
         public Object valueIn(int[] before, int[] state, SlotValues slots) {
-            return new At<>(tables.instance().hosts().get(host), slots.value(host, state[host]));
+            return new At<>(tables.hostId(host), slots.value(host, state[host]));
         }
 
         @Override
