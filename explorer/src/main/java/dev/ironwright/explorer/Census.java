@@ -2,7 +2,9 @@ package dev.ironwright.explorer;
 
 import dev.ironwright.explorer.Storage.Identity;
 
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Search statistics, counted as in the TLC model checker.
 ///
@@ -12,6 +14,8 @@ import java.time.Duration;
 /// @param queued the number of states found but not yet expanded
 /// @param cells the number of action evaluations cached in the transition tables
 /// @param identity whether states were compared by fingerprint or exactly
+/// @param symbolic the statistics of a symbolic search, for which `generated` and `queued` are 0
+///   and `depth` is a lower bound
 public record Census(
         long distinct,
         long generated,
@@ -20,7 +24,64 @@ public record Census(
         long cells,
         Duration elapsed,
         Identity identity,
-        Footprint footprint) {
+        Footprint footprint,
+        Optional<Symbolic> symbolic) {
+    /// The statistics of a symbolic search.
+    ///
+    /// @param states the number of distinct states, which can exceed the range of `long`
+    /// @param nodes the size of the decision diagram of these states
+    /// @param breadthFirst whether the states were found level by level, so that the depth is
+    ///   exact and a counterexample is a shortest one
+    public record Symbolic(BigInteger states, long nodes, boolean breadthFirst) {}
+
+    /// Creates statistics for an explicit search.
+    public Census(
+            long distinct,
+            long generated,
+            int depth,
+            long queued,
+            long cells,
+            Duration elapsed,
+            Identity identity,
+            Footprint footprint) {
+        this(
+                distinct,
+                generated,
+                depth,
+                queued,
+                cells,
+                elapsed,
+                identity,
+                footprint,
+                Optional.empty());
+    }
+
+    /// Creates statistics for a symbolic search.
+    ///
+    /// @param heap the heap usage in bytes
+    public static Census of(Symbolic symbolic, int depth, long cells, Duration elapsed, long heap) {
+        long distinct = symbolic.states.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+        return new Census(
+                distinct,
+                0,
+                depth,
+                0,
+                cells,
+                elapsed,
+                Identity.EXACT,
+                new Footprint(0, 0, 0, heap, 0),
+                Optional.of(symbolic));
+    }
+
+    /// Returns false if [#depth] is only a lower bound, because the search did not go by levels.
+    public boolean hasDepth() {
+        return symbolic.map(Symbolic::breadthFirst).orElse(true);
+    }
+
+    /// Returns the number of distinct states, even if it exceeds the range of [#distinct].
+    public BigInteger states() {
+        return symbolic.map(Symbolic::states).orElseGet(() -> BigInteger.valueOf(distinct));
+    }
 
     /// Creates statistics for a search that uses fingerprints.
     public Census(

@@ -14,7 +14,8 @@ public record Coverage(List<ActionCoverage> actions, List<ClaimCoverage> claims)
     /// Reports how often one action was enabled or disabled during a search.
     ///
     /// @param enabled the number of transitions generated, over all parameters and outcomes
-    /// @param fresh the number of those transitions that reached a new state
+    /// @param fresh the number of those transitions that reached a new state; 0 in a symbolic
+    ///   search, which counts the transitions of each distinct input once
     /// @param skipped how often the action was disabled, by reason
     public record ActionCoverage(
             String action, long enabled, long fresh, Map<String, Long> skipped) {}

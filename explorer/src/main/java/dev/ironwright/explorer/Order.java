@@ -17,7 +17,11 @@ public enum Order {
 
     /// Repeats depth-first search with an increasing depth limit. Counterexamples are shortest,
     /// and no state log is kept. Uses one worker.
-    ITERATIVE_DEEPENING;
+    ITERATIVE_DEEPENING,
+
+    /// Expands sets of states that are stored as decision diagrams. Counts are exact, and
+    /// counterexamples are shortest where that is feasible. Uses one worker.
+    SYMBOLIC;
 
     /// Returns the command-line name, such as `breadth-first`.
     public String label() {
@@ -40,8 +44,8 @@ public enum Order {
                                         .formatted(label, String.join(", ", labels()))));
     }
 
-    /// Returns true if this order finds shortest counterexamples.
+    /// Returns true if this order always finds shortest counterexamples.
     public boolean shortest() {
-        return this != DEPTH_FIRST;
+        return this == BREADTH_FIRST || this == ITERATIVE_DEEPENING;
     }
 }

@@ -132,7 +132,7 @@ public record Plan(
     }
 
     private static void requireExact(Order order) {
-        if (order != Order.BREADTH_FIRST) {
+        if (order != Order.BREADTH_FIRST && order != Order.SYMBOLIC) {
             throw new IllegalArgumentException(
                     "--exact requires breadth-first search, but the search order is "
                             + order.label());

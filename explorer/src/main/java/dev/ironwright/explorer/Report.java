@@ -97,6 +97,11 @@ public record Report(
         };
     }
 
+    /// Returns true if the search guarantees that its counterexample, if any, is a shortest one.
+    public boolean findsShortest() {
+        return census.symbolic().map(Census.Symbolic::breadthFirst).orElse(plan.order().shortest());
+    }
+
     /// Returns a copy with the given symmetry reduction status.
     public Report withSymmetry(SymmetryUse use) {
         var other = new Manner(use, manner.partialOrder, manner.remarks);

@@ -72,7 +72,9 @@ public sealed interface Verdict {
         /// The search was stopped through [Control#stop].
         CANCELLED,
         /// A liveness result depends on a constraint, a step constraint or the last clock tick.
-        CONSTRAINT
+        CONSTRAINT,
+        /// The model has liveness claims, which symbolic search does not check.
+        UNSUPPORTED
     }
 
     /// The verdict's name in reports and on the command line, such as `holds-within`.

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.loader.Loader;
@@ -86,9 +88,15 @@ class ClaimCacheSoundnessTest {
                 "Objects.equals(n.shared.get().vote, Vote.NONE)"
             })
     void everyModeFindsBothViolations(String condition) {
-        assertEquals(
-                Map.of("NoVote", 22, "NoWrite", 65),
-                Agreement.onAllViolations(instance(condition), Plan.DEFAULT));
+        var instance = instance(condition);
+        var lengths = Map.of("NoVote", 22, "NoWrite", 65);
+        assertEquals(lengths, Agreement.onAllViolations(instance, Plan.DEFAULT));
+
+        var symbolic =
+                Plan.DEFAULT.withOrder(Order.SYMBOLIC).withOptimizations(Optimizations.EAGER);
+        var verdict = Agreement.check(instance.claiming(List.of("NoWrite")), symbolic).verdict();
+        assertEquals("violated", verdict.label());
+        assertEquals(Optional.of(65), verdict.counterexample().map(Trace::length));
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 
 import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
@@ -96,6 +97,13 @@ class HangingTest {
                 return at.state().n == 2;
             }
         }
+    }
+
+    @Test
+    void aSymbolicSearchNamesAStepThatDoesNotReturn() {
+        var report = Failures.report(Step.class, IMPATIENT.withOrder(Order.SYMBOLIC));
+
+        assertEquals(Optional.of("Count(twice=true)"), hanging(report).site().action());
     }
 
     @ParameterizedTest

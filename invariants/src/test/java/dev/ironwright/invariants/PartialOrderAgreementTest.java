@@ -101,7 +101,7 @@ class PartialOrderAgreementTest {
         };
     }
 
-    private static Instance instance(long seed, Network network) {
+    static Instance instance(long seed, Network network) {
         var dice = new SplittableRandom(seed);
         var rarities = new int[] {20, 100, 1000, 1_000_000};
         var bounds =

@@ -65,7 +65,7 @@ class SymmetryAgreementTest {
                 WITH_CLOCKS.claims());
     }
 
-    private static Instance troubled(long seed, Network network, int crooked) {
+    static Instance troubled(long seed, Network network, int crooked) {
         var kinds = EnumSet.complementOf(EnumSet.of(Trouble.NONE)).stream().toList();
         var trouble = kinds.get((int) (seed % kinds.size()));
         return team(trouble == Trouble.TIME ? WITH_CLOCKS : TEAM, seed, network, crooked, trouble);

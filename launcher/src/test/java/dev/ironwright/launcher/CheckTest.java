@@ -77,7 +77,9 @@ class CheckTest {
                         "stoppedByClocks",
                         "boundedBy",
                         "violations",
-                        "undecided"),
+                        "undecided",
+                        "diagramNodes",
+                        "symbolicTrial"),
                 List.copyOf(json.keySet()));
         assertEquals("two-phase-commit", json.get("model").getAsString());
         assertEquals(3, json.getAsJsonObject("bounds").get("resourceManagers").getAsInt());

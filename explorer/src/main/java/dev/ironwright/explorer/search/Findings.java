@@ -1,9 +1,12 @@
 package dev.ironwright.explorer.search;
 
+import com.google.common.base.Throwables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +111,18 @@ public final class Findings {
             long kept = found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
             failure = Optional.of(new Failure(found.mistake, kept, found.ordinal));
         }
+    }
+
+    /// Records an exception that ended a search, if the model caused it, and otherwise rethrows it.
+    public void failed(Tables tables, Throwable thrown) {
+        var mistake =
+                thrown instanceof MistakeException e
+                        ? Optional.of(e.mistake())
+                        : tables.stray(thrown);
+        if (mistake.isEmpty()) {
+            Throwables.throwIfUnchecked(thrown);
+        }
+        failed(new Failure(mistake.orElseThrow(), -1, -1));
     }
 
     /// Encodes the findings for a checkpoint, excluding model errors.

@@ -130,6 +130,16 @@ public interface Monitor {
         throw new IllegalStateException("this monitor requires interned values");
     }
 
+    /// Returns true if [#queries] is supported, which symbolic search requires.
+    default boolean supportsQueries() {
+        return false;
+    }
+
+    /// Returns the queries of each claim of a kind, in the order of the model's claims.
+    default List<List<ClaimQuery>> queries(ClaimQuery.Kind kind) {
+        throw new IllegalStateException("this monitor does not support symbolic search");
+    }
+
     /// Caches that the event satisfies all step claims in this context.
     default void right(int context, int event) {}
 

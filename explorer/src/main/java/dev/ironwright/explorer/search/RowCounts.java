@@ -40,7 +40,7 @@ public final class RowCounts {
     }
 
     /// Counts a use of the row with this id.
-    void visit(int id) {
+    public void visit(int id) {
         visit(id, 1);
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /// The thread pool of a search, with a watchdog for model code that hangs.
 ///
@@ -66,6 +67,19 @@ public final class WorkerPool implements AutoCloseable {
         var ended = CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new));
         await(ended.handle((_, _) -> true), () -> {});
         return started.stream().map(task -> await(task, () -> {})).toList();
+    }
+
+    /// Runs a task on the calling thread, which must belong to this pool, and on all others.
+    public void share(Runnable task) {
+        var others =
+                IntStream.range(1, plan.workers())
+                        .mapToObj(_ -> start(Executors.callable(task)))
+                        .toList();
+        try {
+            task.run();
+        } finally {
+            others.forEach(other -> await(other, () -> {}));
+        }
     }
 
     private void leave() {

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.ids.Interner;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.Channels;
+import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.rows.PacketBits;
 import dev.ironwright.explorer.rows.PacketNumbers;
@@ -309,6 +310,11 @@ public final class Tables implements SlotValues {
 
     public int ghostId(Object value) {
         return ghosts.id(value);
+    }
+
+    /// Returns the id of the ghost variables after an event.
+    public int ghostAfter(int ghost, Event event) {
+        return ghosts.after(ghost, event);
     }
 
     public boolean hasShared() {

@@ -1,5 +1,6 @@
 package dev.ironwright.junit;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Protocol;
 
@@ -42,6 +43,9 @@ public @interface CheckProtocol {
 
     /// A network model that overrides the one in the protocol's setup.
     Network[] network() default {};
+
+    /// The search algorithm; by default, that of the variant, or else breadth-first search.
+    Order[] search() default {};
 
     /// The expected verdict, such as `violated:OneTicket`: see [ProtocolCheck#expect].
     String expect() default "";

@@ -33,6 +33,9 @@ final class CheckProtocolExtension implements BeforeAllCallback, BeforeTestExecu
         for (var network : wanted.network()) {
             check.network(network);
         }
+        for (var order : wanted.search()) {
+            check.search(order);
+        }
         if (!wanted.variant().isEmpty()) {
             check.variant(wanted.variant());
         }

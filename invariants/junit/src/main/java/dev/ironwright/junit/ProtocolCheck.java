@@ -1,11 +1,13 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.Liveness;
+import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.Warnings;
@@ -63,6 +65,7 @@ public final class ProtocolCheck {
     private Optional<Expectation> expected = Optional.empty();
     private List<String> properties = List.of();
     private Plan plan = Plan.DEFAULT;
+    private Optional<Order> order = Optional.empty();
 
     private ProtocolCheck(Class<?> type) {
         this.protocol = new ProtocolClass(type);
@@ -145,6 +148,12 @@ public final class ProtocolCheck {
         return this;
     }
 
+    /// Selects the search algorithm, in place of that of the plan or the variant.
+    public ProtocolCheck search(Order other) {
+        order = Optional.of(other);
+        return this;
+    }
+
     /// Sets the search options, such as limits and reductions.
     public ProtocolCheck plan(Plan other) {
         plan = other;
@@ -179,12 +188,16 @@ public final class ProtocolCheck {
                         .orElseGet(() -> Expectation.of("holds"));
         wanted.checkAgainst(instance.model());
         loaded.warnings().forEach(warning -> System.err.println(warning.render()));
-        var report = search(instance);
+        var selected =
+                order.map(plan::withOrder)
+                        .orElseGet(() ->
+                                SearchOptions.of(Map.of()).forVariant(plan, loaded.variant()));
+        var report = check(instance, selected);
         if (!wanted.isMetBy(report.verdict())
                 && report.verdict() instanceof Verdict.Failed failed) {
             var wrapping = protocol.afterOverflow(loaded, failed.mistake());
             if (wrapping.isPresent()) {
-                report = search(instance(wrapping.get()));
+                report = check(instance(wrapping.get()), selected);
                 if (!(report.verdict() instanceof Verdict.Failed)) {
                     System.err.println(wrapping.get().warnings().getLast().render());
                 }
@@ -220,7 +233,7 @@ public final class ProtocolCheck {
         return model.within(all, network);
     }
 
-    private Report search(Instance instance) {
+    private static Report check(Instance instance, Plan plan) {
         return Liveness.check(instance, plan, new Control(), Progress.Listener.SILENT).report();
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,9 @@ class CheckProtocolTest {
 
         @CheckProtocol(Ticket.class)
         void holds() {}
+
+        @CheckProtocol(value = Ticket.class, variant = "keeps-it", search = Order.SYMBOLIC)
+        void findsTheSeededBugSymbolically() {}
 
         @CheckProtocol(value = Ticket.class, variant = "keeps-it")
         void findsTheSeededBug() {}
@@ -40,7 +44,7 @@ class CheckProtocolTest {
     @Test
     void anAnnotatedMethodIsATest() {
         var summary = run(OnMethods.class);
-        assertEquals(2, summary.getTestsSucceededCount());
+        assertEquals(3, summary.getTestsSucceededCount());
         assertEquals(1, summary.getTestsFailedCount());
         assertFails(summary, "Violated: OneTicket[a=host0, b=host1]");
     }

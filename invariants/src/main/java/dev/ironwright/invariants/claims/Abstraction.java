@@ -211,6 +211,16 @@ final class Abstraction {
         return (Refinement<?>) evaluator.only(SearchMemo.values(places, state, state, decoder));
     }
 
+    /// Returns the part that each state-dependent component ranges over.
+    List<ObservedPart> parts() {
+        return places;
+    }
+
+    /// Records the fields that the function reads in a state, for a tracker of its [#parts].
+    void recordReads(GroupReadTracker tracker, int[] state) {
+        tracker.abstracts(evaluator, SearchMemo.values(places, state, state, tables));
+    }
+
     /// Returns the abstract state with this id.
     Object value(int id) {
         return values.get(id);

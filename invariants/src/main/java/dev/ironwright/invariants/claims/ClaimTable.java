@@ -132,6 +132,11 @@ final class ClaimTable {
         return parts.getFirst().type;
     }
 
+    /// Returns the first claim of this table with its evaluator.
+    Part part() {
+        return parts.getFirst();
+    }
+
     /// Returns the groups created so far.
     List<ClaimGroup> groups() {
         return List.of(index().all);

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.claims;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
+import dev.ironwright.explorer.search.ClaimQuery;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
@@ -51,6 +52,7 @@ public final class Claims implements Monitor {
     private final int[] stepClaims;
     private final ClaimTable allStepInvariants;
     private final Tables tables;
+    private final ObservedParts places;
     private final StepCache contexts;
     private final Map<Integer, RefinementTable> refinements = new TreeMap<>();
     private final RefinementTable[] allRefinements;
@@ -68,6 +70,7 @@ public final class Claims implements Monitor {
 
     Claims(Tables tables, ObservedParts places) {
         this.tables = tables;
+        this.places = places;
         incremental = tables.optimizations().enabled();
         all =
                 tables.instance().model().claims().stream()
@@ -157,6 +160,28 @@ public final class Claims implements Monitor {
     @Override
     public Monitor direct(SlotValues values) {
         return new DirectClaims(tables, this, values);
+    }
+
+    @Override
+    public boolean supportsQueries() {
+        return true;
+    }
+
+    @Override
+    public List<List<ClaimQuery>> queries(ClaimQuery.Kind kind) {
+        var claims =
+                switch (kind) {
+                    case INVARIANT -> IntStream.of(invariants);
+                    case STEP -> IntStream.of(stepClaims);
+                    case CONSTRAINT -> indicesOf(Constraint.class);
+                    case GOAL -> indicesOf(Reachable.class);
+                    case FINAL -> indicesOf(Final.class);
+                };
+        synchronized (tables) {
+            return claims.mapToObj(i ->
+                            new ClaimQueries(tables, places, all[i].part(), refinement(i)).all())
+                    .toList();
+        }
     }
 
     ClaimTable table(int claim) {

@@ -8,9 +8,11 @@ import dev.ironwright.invariants.reading.ReadTracker;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Refinement;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Records which fields the claims of a [ClaimGroup] read, by repeating each evaluation on
@@ -68,6 +70,37 @@ final class GroupReadTracker {
             ImmutableIntArray placeOf,
             List<List<?>> values,
             List<?> candidates) {
+        return record(
+                placeOf,
+                values,
+                copies -> {
+                    var chosen =
+                            candidates.isEmpty()
+                                    ? candidates
+                                    : watched(candidates, places.getLast());
+                    return claims.copyOf(evaluator).firstFailure(copies, chosen).isPresent();
+                });
+    }
+
+    /// Records the reads of a refinement's abstraction function, including the records that
+    /// become part of its result.
+    void abstracts(ClaimEvaluator evaluator, List<List<?>> values) {
+        var _ =
+                record(
+                        ImmutableIntArray.copyOf(IntStream.range(0, values.size())),
+                        values,
+                        copies -> {
+                            var copy = claims.copyOf(evaluator);
+                            var refinement = (Refinement<?>) copy.only(copies);
+                            readings.readEntirely(
+                                    copy.answer(
+                                            refinement, "abstraction", refinement::abstraction));
+                            return true;
+                        });
+    }
+
+    private boolean record(
+            ImmutableIntArray placeOf, List<List<?>> values, Predicate<List<List<?>>> code) {
         if (!possible) {
             return false;
         }
@@ -77,11 +110,10 @@ final class GroupReadTracker {
             for (int i = 0; i < values.size(); i++) {
                 copies.add(watched(values.get(i), places.get(placeOf.get(i))));
             }
-            var chosen = candidates.isEmpty() ? candidates : watched(candidates, places.getLast());
-            boolean fails = claims.copyOf(evaluator).firstFailure(copies, chosen).isPresent();
+            boolean result = code.test(copies);
             places.forEach(this::collectReads);
             expect(readings.isComplete());
-            return fails;
+            return result;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
             possible = false;
             return false;

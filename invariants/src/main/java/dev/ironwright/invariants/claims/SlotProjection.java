@@ -9,10 +9,11 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 
 /// Projects the values of one state-vector slot onto the fields that claims read. Values that
 /// agree in those fields get the same id.
-final class SlotProjection {
+final class SlotProjection implements IntUnaryOperator {
 
     private static final VarHandle SEEN = MethodHandles.arrayElementVarHandle(int[].class);
     private static final int UNSEEN = -1;
@@ -54,6 +55,11 @@ final class SlotProjection {
         var known = seen;
         int id = value < known.length ? (int) SEEN.getAcquire(known, value) - 1 : UNSEEN;
         return id == UNSEEN ? project(value) : id;
+    }
+
+    @Override
+    public int applyAsInt(int value) {
+        return of(value);
     }
 
     private int project(int value) {

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.liveness;
 import com.google.errorprone.annotations.CheckReturnValue;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
@@ -23,7 +24,8 @@ import java.util.Optional;
 /// Checks both the safety and the liveness claims of a protocol.
 ///
 /// Safety is checked first. If that search completes without a violation, or the plan continues
-/// past violations, the unreduced state graph is built and searched for fair cycles.
+/// past violations, the unreduced state graph is built and searched for fair cycles. After a symbolic
+/// search, liveness claims stay undecided, and the verdict is inconclusive.
 public final class Liveness {
 
     private Liveness() {}
@@ -38,6 +40,10 @@ public final class Liveness {
         boolean decidable = report.verdict() instanceof Verdict.Holds || goesOn(report);
         if (!decidable || temporal(instance).isEmpty()) {
             return LivenessReport.of(report, Optional.empty(), control);
+        }
+        if (plan.order() == Order.SYMBOLIC) {
+            var verdict = within(report, Limit.UNSUPPORTED);
+            return LivenessReport.of(report.withVerdict(verdict), Optional.empty(), control);
         }
         try {
             return decided(report, new LivenessLimits(plan, control));

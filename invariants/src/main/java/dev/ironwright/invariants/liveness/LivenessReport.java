@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
+import dev.ironwright.invariants.estimate.SymbolicTrial;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +20,30 @@ import java.util.Optional;
 ///   stutter
 /// @param obstacles an explanation for each unreachable goal
 /// @param broken the names of the claims violated at the end of the counterexample
+/// @param symbolic a trial that favours symbolic search, after an explicit search was stopped
 public record LivenessReport(
         Report report,
         List<ClaimResult> claims,
         List<String> idle,
         List<GoalObstacle> obstacles,
-        List<String> broken) {
+        List<String> broken,
+        Optional<SymbolicTrial> symbolic) {
+    /// Creates a report without a recommendation.
+    public LivenessReport(
+            Report report,
+            List<ClaimResult> claims,
+            List<String> idle,
+            List<GoalObstacle> obstacles,
+            List<String> broken) {
+        this(report, claims, idle, obstacles, broken, Optional.empty());
+    }
+
+    /// Returns a copy that recommends symbolic search, if a limit stopped this search and a short
+    /// trial shows that it helps.
+    public LivenessReport withSymbolicTrial(Control control) {
+        return new LivenessReport(
+                report, claims, idle, obstacles, broken, SymbolicTrial.after(report, control));
+    }
 
     /// A check in which no goal was missed.
     public LivenessReport(Report report, List<ClaimResult> claims, List<String> idle) {
@@ -33,7 +52,7 @@ public record LivenessReport(
 
     /// The same with another report.
     public LivenessReport withReport(Report other) {
-        return new LivenessReport(other, claims, idle, obstacles, broken);
+        return new LivenessReport(other, claims, idle, obstacles, broken, symbolic);
     }
 
     /// What a check found that decides no claims about behaviours, with all that is wrong where it

@@ -1,8 +1,15 @@
 package dev.ironwright.invariants.reading;
 
+import dev.ironwright.protocols.model.Records;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Determines which fields of its arguments model code reads, by running instrumented copies of
 /// the model's classes on copies of the values.
@@ -72,6 +79,28 @@ public final class ReadTracker {
     /// Declares two tracked copies to be the versions of one value before and after a step.
     public void watchChange(int number, Object before, Object after, boolean equal) {
         model.notes.linkVersions(number, before, after, equal);
+    }
+
+    /// Records a read of all tracked records that a result of instrumented code contains.
+    public void readEntirely(@Nullable Object result) {
+        switch (result) {
+            case Record record -> {
+                ReadRecorder.allRead(record);
+                Records.components(record.getClass())
+                        .forEach(component -> readEntirely(Records.get(component, record)));
+            }
+            case Optional<?> optional -> optional.ifPresent(this::readEntirely);
+            case Collection<?> elements -> elements.forEach(this::readEntirely);
+            case Map<?, ?> map -> {
+                readEntirely(map.keySet());
+                readEntirely(map.values());
+            }
+            case null -> {}
+            // Rejects the types that could hide a record.
+            default -> {
+                var _ = result instanceof Enum<?> ? result : values.copy(result);
+            }
+        }
     }
 
     /// Returns false if the code has done something whose result the recorded reads do not

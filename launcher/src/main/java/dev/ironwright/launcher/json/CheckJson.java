@@ -16,6 +16,7 @@ import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.ModelWords;
 
@@ -72,6 +73,7 @@ public final class CheckJson {
         PruningJson.addTo(json, Edge.NONE);
         json.add("boundedBy", new JsonArray());
         json.add("violations", new JsonArray());
+        addSymbolic(json, Optional.empty(), Optional.empty());
         return json;
     }
 
@@ -82,9 +84,11 @@ public final class CheckJson {
     }
 
     private static void census(JsonObject json, Census census, SymmetryUse symmetry, int workers) {
-        json.addProperty("distinctStates", census.distinct());
-        json.addProperty("generatedStates", census.generated());
-        json.addProperty("depth", census.depth());
+        var symbolic = census.symbolic();
+        boolean explicit = symbolic.isEmpty();
+        json.addProperty("distinctStates", census.states());
+        json.addProperty("generatedStates", explicit ? census.generated() : null);
+        json.addProperty("depth", census.hasDepth() ? census.depth() : null);
         json.addProperty("symmetry", symmetry.reduced() ? "on" : "off");
         json.addProperty("symmetryWhy", symmetry.why());
         json.addProperty("hostSteps", census.cells());
@@ -94,9 +98,28 @@ public final class CheckJson {
         json.addProperty("exact", census.identity() == Storage.Identity.EXACT);
         var footprint = census.footprint();
         json.addProperty("memoryBytes", footprint.memory());
-        json.addProperty("setBytes", footprint.set() + footprint.tree());
-        json.addProperty("queueBytes", footprint.queue());
+        json.addProperty("setBytes", explicit ? footprint.set() + footprint.tree() : null);
+        json.addProperty("queueBytes", explicit ? footprint.queue() : null);
         json.addProperty("diskBytes", footprint.disk());
+    }
+
+    /// Adds the keys that concern symbolic search.
+    public static void addSymbolic(
+            JsonObject json, Optional<Census.Symbolic> census, Optional<SymbolicTrial> trial) {
+        json.addProperty("diagramNodes", census.map(Census.Symbolic::nodes).orElse(null));
+        json.add("symbolicTrial", symbolicTrial(trial));
+    }
+
+    /// Returns a trial that favours symbolic search, or JSON null.
+    public static JsonElement symbolicTrial(Optional<SymbolicTrial> trial) {
+        if (trial.isEmpty()) {
+            return JsonNull.INSTANCE;
+        }
+        var json = new JsonObject();
+        json.addProperty("distinctStates", trial.get().census().states());
+        json.addProperty("seconds", seconds(trial.get().census().elapsed()));
+        json.addProperty("conclusive", trial.get().conclusive());
+        return json;
     }
 
     static JsonObject forecast(Forecast forecast) {

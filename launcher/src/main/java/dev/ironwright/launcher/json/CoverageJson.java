@@ -20,7 +20,8 @@ public final class CoverageJson {
     public static JsonObject of(Report report) {
         var coverage = report.coverage();
         var actions = new JsonArray();
-        coverage.actions().forEach(action -> actions.add(of(action)));
+        coverage.actions()
+                .forEach(action -> actions.add(of(action, report.census().symbolic().isEmpty())));
         var claims = new JsonArray();
         coverage.claims().forEach(claim -> claims.add(of(claim)));
         var json = new JsonObject();
@@ -32,13 +33,13 @@ public final class CoverageJson {
         return json;
     }
 
-    private static JsonObject of(Coverage.ActionCoverage action) {
+    private static JsonObject of(Coverage.ActionCoverage action, boolean explicit) {
         var skipped = new JsonObject();
         action.skipped().forEach(skipped::addProperty);
         var json = new JsonObject();
         json.addProperty("action", action.action());
         json.addProperty("enabled", action.enabled());
-        json.addProperty("newStates", action.fresh());
+        json.addProperty("newStates", explicit ? action.fresh() : null);
         json.add("skipped", skipped);
         return json;
     }

@@ -33,13 +33,18 @@ public final class CoverageText {
     public List<String> lines() {
         var lines = new ArrayList<String>();
         var width = coverage.actions().stream().mapToInt(a -> a.action().length()).max().orElse(0);
-        var row = "  %-" + Math.max(width, 6) + "s %,15d %,15d";
+        var row = "  %-" + Math.max(width, 6) + "s %,15d %15s";
+        boolean explicit = report.census().symbolic().isEmpty();
         lines.add(
                 style.strong(
                         ("  %-" + Math.max(width, 6) + "s %15s %15s")
                                 .formatted("action", "enabled", "new states")));
         for (var action : coverage.actions()) {
-            lines.add(row.formatted(action.action(), action.enabled(), action.fresh()));
+            lines.add(
+                    row.formatted(
+                            action.action(),
+                            action.enabled(),
+                            explicit ? count(action.fresh()) : "-"));
             for (var reason : byCount(action)) {
                 lines.addAll(
                         fold(

@@ -51,7 +51,7 @@ public final class ProgressText implements Progress.Listener {
 
     /// Returns a forecast of the total number of states, once a search has run for a while.
     private String size(Census census) {
-        if (census.elapsed().compareTo(PATIENCE) < 0) {
+        if (census.elapsed().compareTo(PATIENCE) < 0 || census.symbolic().isPresent()) {
             return "";
         }
         return Forecast.ofTotals(levels)
@@ -63,6 +63,16 @@ public final class ProgressText implements Progress.Listener {
 
     private static String words(Progress.Snapshot snapshot) {
         var census = snapshot.census();
+        if (census.symbolic().isPresent()) {
+            return "%s  %s distinct · %s nodes · %s host steps · %s · %s"
+                    .formatted(
+                            phase(snapshot.phase()),
+                            count(census.states()),
+                            count(census.symbolic().get().nodes()),
+                            count(census.cells()),
+                            Words.duration(census.elapsed()),
+                            Words.memory(snapshot.memory()));
+        }
         return "%s  %s distinct · %s generated · %s queued · depth %s · %s/s · %s"
                 .formatted(
                         phase(snapshot.phase()),

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.bounds;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
@@ -109,6 +110,8 @@ public final class FormViewModel {
                 model.sources().doc(type.record()).map(ParameterDocs::parameters).orElse(Map.of());
         bounds.show(type, initial, keep, docs);
         claims.show(model, without);
+        boolean symbolic = model.variant().filter(Variant::symbolic).isPresent();
+        options.searching().prefer(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
     }
 
     /// Empties the form, unless it is filled by the same model before it was broken.

@@ -75,7 +75,8 @@ final class OptionsView extends VBox {
                                         model.orderProperty(),
                                         Order.values(),
                                         Order::label),
-                                "The order in which states are expanded."),
+                                "The search algorithm. Symbolic search stores sets of states as"
+                                        + " decision diagrams."),
                         row(
                                 "Symmetry",
                                 choice(

@@ -21,6 +21,8 @@ import java.util.Map;
 public final class SearchingViewModel {
 
     private final ObjectProperty<Order> order = new SimpleObjectProperty<>(Plan.DEFAULT.order());
+    private final ObjectProperty<Order> usualOrder =
+            new SimpleObjectProperty<>(Plan.DEFAULT.order());
     private final ObjectProperty<Plan.Symmetry> symmetry =
             new SimpleObjectProperty<>(Plan.DEFAULT.symmetry());
     private final ObjectProperty<Plan.PartialOrder> partialOrder =
@@ -33,6 +35,7 @@ public final class SearchingViewModel {
             Bindings.createObjectBinding(
                     this::changed,
                     order,
+                    usualOrder,
                     symmetry,
                     partialOrder,
                     exact,
@@ -80,8 +83,16 @@ public final class SearchingViewModel {
         return flags;
     }
 
+    /// Sets the search that the open model selects. A different choice of the user is kept.
+    void prefer(Order preferred) {
+        if (order.get() == usualOrder.get()) {
+            order.set(preferred);
+        }
+        usualOrder.set(preferred);
+    }
+
     void reset() {
-        order.set(Plan.DEFAULT.order());
+        order.set(usualOrder.get());
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
         exact.set(false);
@@ -95,7 +106,7 @@ public final class SearchingViewModel {
         if (symmetry.get() != Plan.DEFAULT.symmetry()) {
             changed.put("--symmetry", label(symmetry.get()));
         }
-        if (order.get() != Plan.DEFAULT.order()) {
+        if (usualOrder.get() != Plan.DEFAULT.order() || order.get() != Plan.DEFAULT.order()) {
             changed.put("--search", order.get().label());
         }
         if (partialOrder.get() != Plan.DEFAULT.partialOrder()) {

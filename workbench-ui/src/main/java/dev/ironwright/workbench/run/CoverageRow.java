@@ -23,7 +23,9 @@ public record CoverageRow(
     /// The lines of a report: actions, then claims.
     static List<CoverageRow> of(Report report) {
         var rows = new ArrayList<CoverageRow>();
-        report.coverage().actions().forEach(action -> rows.add(row(action)));
+        report.coverage()
+                .actions()
+                .forEach(action -> rows.add(row(action, report.census().symbolic().isEmpty())));
         report.coverage()
                 .claims()
                 .forEach(claim ->
@@ -34,12 +36,12 @@ public record CoverageRow(
         return rows;
     }
 
-    private static CoverageRow row(ActionCoverage action) {
+    private static CoverageRow row(ActionCoverage action, boolean explicit) {
         return new CoverageRow(
                 "action",
                 action.action(),
                 Words.count(action.enabled()),
-                Words.count(action.fresh()),
+                explicit ? Words.count(action.fresh()) : "–",
                 reasons(action.skipped()),
                 action.enabled() == 0);
     }

@@ -61,8 +61,10 @@ final class SearchChart extends Region {
         double depth = AxisScale.nice(most(Point::depth, Point::depth));
         grid(g, colours, time, states, depth);
         area(g, colours.lane(0), Point::distinct, time, states);
-        area(g, colours.lane(3), Point::queued, time, states);
-        line(g, colours.lane(2), Point::depth, time, depth, 1.4);
+        if (points.getLast().explicit()) {
+            area(g, colours.lane(3), Point::queued, time, states);
+            line(g, colours.lane(2), Point::depth, time, depth, 1.4);
+        }
         legend(g, colours);
     }
 
@@ -101,9 +103,11 @@ final class SearchChart extends Region {
             g.setTextAlign(TextAlignment.RIGHT);
             g.setFill(colours.muted());
             g.fillText(AxisScale.label(states * i / 4), LEFT - 8, y);
-            g.setTextAlign(TextAlignment.LEFT);
-            g.setFill(colours.lane(2));
-            g.fillText(AxisScale.label(depth * i / 4), LEFT + plotWidth() + 8, y);
+            if (points.getLast().explicit()) {
+                g.setTextAlign(TextAlignment.LEFT);
+                g.setFill(colours.lane(2));
+                g.fillText(AxisScale.label(depth * i / 4), LEFT + plotWidth() + 8, y);
+            }
         }
         g.setFill(colours.muted());
         g.setTextAlign(TextAlignment.CENTER);
@@ -150,8 +154,10 @@ final class SearchChart extends Region {
         var last = points.getLast();
         double x = LEFT;
         x = entry(g, colours, x, colours.lane(0), "Distinct " + Words.count(last.distinct()));
-        x = entry(g, colours, x, colours.lane(3), "Queue " + Words.count(last.queued()));
-        entry(g, colours, x, colours.lane(2), "Depth " + last.depth() + " (right scale)");
+        if (last.explicit()) {
+            x = entry(g, colours, x, colours.lane(3), "Queue " + Words.count(last.queued()));
+            entry(g, colours, x, colours.lane(2), "Depth " + last.depth() + " (right scale)");
+        }
     }
 
     private static double entry(

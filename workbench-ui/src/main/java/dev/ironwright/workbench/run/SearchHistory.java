@@ -9,14 +9,17 @@ import java.util.List;
 public final class SearchHistory {
 
     /// The search statistics at one point in time.
-    public record Point(double seconds, long distinct, long queued, int depth) {
+    ///
+    /// @param explicit false for a symbolic search, which has no queue or depth to plot
+    public record Point(double seconds, long distinct, long queued, int depth, boolean explicit) {
 
         static Point of(Census census) {
             return new Point(
                     census.elapsed().toNanos() / 1e9,
                     census.distinct(),
                     census.queued(),
-                    census.depth());
+                    census.depth(),
+                    census.symbolic().isEmpty());
         }
     }
 

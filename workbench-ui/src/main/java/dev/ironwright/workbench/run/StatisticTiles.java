@@ -29,27 +29,30 @@ public final class StatisticTiles {
     }
 
     private static List<Figure> figures(Optional<Census> census, Optional<Long> memory) {
+        var explicit = census.filter(c -> c.symbolic().isEmpty());
         return List.of(
                 new Figure(
                         "Distinct states",
-                        census.map(c -> Words.count(c.distinct())).orElse("–"),
+                        census.map(c -> Words.count(c.states())).orElse("–"),
                         "Distinct states found so far, including initial states."),
                 new Figure(
                         "Generated",
-                        census.map(c -> Words.count(c.generated())).orElse("–"),
+                        explicit.map(c -> Words.count(c.generated())).orElse("–"),
                         "Initial states and every enabled step, whether or not it led to a new"
                                 + " state."),
                 new Figure(
                         "Queue",
-                        census.map(c -> Words.count(c.queued())).orElse("–"),
+                        explicit.map(c -> Words.count(c.queued())).orElse("–"),
                         "States that have been found but not yet expanded."),
                 new Figure(
                         "Depth",
-                        census.map(c -> Words.count(c.depth())).orElse("–"),
+                        census.filter(Census::hasDepth)
+                                .map(c -> Words.count(c.depth()))
+                                .orElse("–"),
                         "Search depth. Initial states have depth 1."),
                 new Figure(
                         "Rate",
-                        census.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
+                        explicit.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
                         "Generated states per second, over the whole run."),
                 new Figure(
                         "Memory",

@@ -80,7 +80,7 @@ public record Services(
         return new Services(
                 () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),
                 new ModelOpener(classPath),
-                ModelCheck::run,
+                ModelCheck::runAndAdvise,
                 (instance, state) -> new Stepper(instance).disabled(state),
                 Implementation::of,
                 LiveExploration::new,

@@ -29,7 +29,6 @@ import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.model.MistakeException;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,8 +131,6 @@ final class BreadthFirst implements SearchAlgorithm {
             save();
         } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
-        } catch (MistakeException e) {
-            findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
             limits.reach(Limit.MEMORY);
         } catch (DiskException _) {
@@ -141,11 +138,7 @@ final class BreadthFirst implements SearchAlgorithm {
         } catch (CheckpointException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            var mistake = tables.stray(e);
-            if (mistake.isEmpty()) {
-                throw e;
-            }
-            findings.failed(new Findings.Failure(mistake.get(), -1, -1));
+            findings.failed(tables, e);
         } finally {
             finished = true;
         }

@@ -13,7 +13,6 @@ import dev.ironwright.explorer.search.WorkerPool;
 import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.tables.LimitReachedException;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.model.MistakeException;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,16 +65,10 @@ final class DepthFirst implements SearchAlgorithm {
             pool.call(this::descend, this::tick);
         } catch (LimitReachedException _) {
             // The limit or finding is already recorded and appears in the verdict.
-        } catch (MistakeException e) {
-            findings.failed(new Findings.Failure(e.mistake(), -1, -1));
         } catch (OutOfMemoryError _) {
             limits.reach(Limit.MEMORY);
         } catch (RuntimeException | StackOverflowError e) {
-            var mistake = tables.stray(e);
-            if (mistake.isEmpty()) {
-                throw e;
-            }
-            findings.failed(new Findings.Failure(mistake.get(), -1, -1));
+            findings.failed(tables, e);
         } finally {
             finished = true;
         }

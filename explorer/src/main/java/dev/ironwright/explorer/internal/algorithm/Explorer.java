@@ -3,6 +3,7 @@ package dev.ironwright.explorer.internal.algorithm;
 import com.google.errorprone.annotations.CheckReturnValue;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
@@ -32,7 +33,11 @@ public final class Explorer {
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var context = new SearchContext(tables, monitor, plan, control, listener);
+        // Monitors that observe single states, such as that of an estimate, need an explicit
+        // search.
+        boolean explicit = plan.order() == Order.SYMBOLIC && !monitor.supportsQueries();
+        var possible = explicit ? plan.withOrder(Order.BREADTH_FIRST) : plan;
+        var context = new SearchContext(tables, monitor, possible, control, listener);
         var report = new PartialOrderStrategy(context).explore();
         listener.on(new Progress.Ended(report));
         return report;

@@ -6,7 +6,7 @@ import dev.ironwright.explorer.search.SearchContext;
 /// A state-space search algorithm. All implementations expand states with a [Worker], and
 /// differ in the order of expansion.
 sealed interface SearchAlgorithm extends AutoCloseable
-        permits BreadthFirst, ClusterSearch, DepthFirst, IterativeDeepening {
+        permits BreadthFirst, ClusterSearch, DepthFirst, IterativeDeepening, SymbolicSearch {
 
     /// Creates the algorithm that the plan specifies.
     static SearchAlgorithm of(SearchContext context) {
@@ -14,6 +14,7 @@ sealed interface SearchAlgorithm extends AutoCloseable
             case BREADTH_FIRST -> new BreadthFirst(context);
             case DEPTH_FIRST -> new DepthFirst(context);
             case ITERATIVE_DEEPENING -> new IterativeDeepening(context);
+            case SYMBOLIC -> new SymbolicSearch(context);
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.advice;
 
+import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.Words;
 
@@ -22,6 +23,24 @@ public final class AdviceText {
         return gain.measured()
                 ? factor(gain.factor()) + " times fewer states, measured"
                 : "about " + factor(gain.factor()) + " times fewer states, estimated";
+    }
+
+    /// Recommends symbolic search, with the measurements of its trial.
+    public static String symbolic(SymbolicTrial trial) {
+        var census = trial.census();
+        var states = Words.count(census.states(), "state");
+        return "Try --search symbolic. In a trial, it %s in %s%s."
+                .formatted(
+                        trial.conclusive()
+                                ? "reached a verdict with " + states
+                                : "checked " + states,
+                        Words.duration(census.elapsed()),
+                        trial.conclusive()
+                                ? ""
+                                : ", and stored them in "
+                                        + Words.count(
+                                                census.symbolic().orElseThrow().nodes(),
+                                                "diagram node"));
     }
 
     /// With two digits, or all before the point where it is below a thousand.

@@ -9,11 +9,13 @@ import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
+import dev.ironwright.protocols.loader.Variant;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The options of a search, keyed by their command-line names, such as `--max-time`.
 ///
@@ -136,7 +138,14 @@ public final class SearchOptions {
         if (has(CHECKPOINT)) {
             requirePlain(CHECKPOINT, plan);
         }
-        if (has("--exact")) {
+        if (plan.order() == Order.SYMBOLIC && has("--goal")) {
+            throw OptionException.conflict(
+                    "--goal",
+                    "requires an explicit search",
+                    "--goal cannot be combined with --search symbolic",
+                    "Remove --search, or select the goal with --property.");
+        }
+        if (has("--exact") && plan.order() != Order.SYMBOLIC) {
             requirePlain("--exact", plan);
             plan = unreduced(plan.withStorage(exact(plan.storage())));
         }
@@ -145,6 +154,21 @@ public final class SearchOptions {
         }
         plan = has("--keep-going") ? keepingGoing(plan) : plan;
         return isPlain(plan) ? plan : withoutSymmetry(plan);
+    }
+
+    /// Applies the `search:` line of a variant to a plan from these options, unless they select a
+    /// search or require an explicit one.
+    public Plan forVariant(Plan plan, Optional<Variant> variant) {
+        boolean free =
+                Stream.of("--search", "--goal", CLUSTER).noneMatch(this::has)
+                        && plan.order() == Order.BREADTH_FIRST
+                        && !plan.keepsGoing()
+                        && plan.storage().checkpoints().isEmpty()
+                        && plan.symmetry() != Plan.Symmetry.ON
+                        && plan.partialOrder() != Plan.PartialOrder.ON;
+        return free && variant.filter(Variant::symbolic).isPresent()
+                ? withoutSymmetry(plan).withOrder(Order.SYMBOLIC)
+                : plan;
     }
 
     private Plan unoptimized(Plan plan) {

@@ -131,6 +131,7 @@ public record VerdictSentence(Report report, boolean continued) {
             case DISK -> "the disk was full";
             case CANCELLED -> "the search was cancelled";
             case CONSTRAINT -> "a bound truncates some behaviours";
+            case UNSUPPORTED -> "symbolic search does not support liveness claims";
         };
     }
 
@@ -161,7 +162,7 @@ public record VerdictSentence(Report report, boolean continued) {
     private String states() {
         var constraints =
                 report.remarks().edge().leftOut().stream().map(Edge.LeftOut::constraint).toList();
-        return count(report.census().distinct(), "state")
+        return count(report.census().states(), "state")
                 + (continued ? " reachable from the given trace" : "")
                 + " within the bounds"
                 + ModelWords.constrained(constraints);
@@ -202,7 +203,8 @@ public record VerdictSentence(Report report, boolean continued) {
     }
 
     private String explored(Verdict.HoldsWithin within) {
-        if (within.limit() == Verdict.Limit.CONSTRAINT) {
+        if (within.limit() == Verdict.Limit.CONSTRAINT
+                || within.limit() == Verdict.Limit.UNSUPPORTED) {
             return "in the " + states();
         }
         if (within.depth() > 0) {
@@ -223,7 +225,13 @@ public record VerdictSentence(Report report, boolean continued) {
             case DISK -> "stopped when the disk was full";
             case CANCELLED -> "stopped on request";
             case CONSTRAINT -> "liveness is inconclusive, because " + cause(limit);
+            case UNSUPPORTED -> "%s not checked, because %s".formatted(liveness(), cause(limit));
         };
+    }
+
+    private String liveness() {
+        var names = ModelWords.temporal(report.instance().model());
+        return Words.list(names) + (names.size() == 1 ? " was" : " were");
     }
 
     private String remedy(Verdict.Limit limit) {
@@ -233,7 +241,10 @@ public record VerdictSentence(Report report, boolean continued) {
                         .map(it ->
                                 ", then continue with %s resume %s."
                                         .formatted(Program.COMMAND, it.folder()))
-                        .orElse(". Use --checkpoint DIR to make a search resumable.");
+                        .orElse(
+                                report.census().symbolic().isPresent()
+                                        ? "."
+                                        : ". Use --checkpoint DIR to make a search resumable.");
         return switch (limit) {
             case MEMORY ->
                     (storage.memory().isPresent()
@@ -244,6 +255,8 @@ public record VerdictSentence(Report report, boolean continued) {
             case CONSTRAINT ->
                     " If the bound is deliberate, declare it with .assume(…)"
                             + " or .assumeLastTick(…).";
+            case UNSUPPORTED ->
+                    " Use --search breadth-first, or select other claims with --property.";
             case DEPTH, STATES, TIME, CANCELLED -> "";
         };
     }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.report;
 
 import dev.ironwright.explorer.Trace;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -13,12 +14,20 @@ public final class Words {
 
     /// With thousands separators, such as `1,146`.
     public static String count(long number) {
+        return count(BigInteger.valueOf(number));
+    }
+
+    public static String count(BigInteger number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
     /// A number and its noun, such as `1 claim` or `2 claims`.
     public static String count(long number, String noun) {
-        return count(number) + " " + (number == 1 ? noun : plural(noun));
+        return count(BigInteger.valueOf(number), noun);
+    }
+
+    public static String count(BigInteger number, String noun) {
+        return count(number) + " " + (number.equals(BigInteger.ONE) ? noun : plural(noun));
     }
 
     /// Formats the length of a trace, such as `3 steps`.

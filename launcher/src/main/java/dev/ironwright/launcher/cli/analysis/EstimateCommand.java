@@ -15,6 +15,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.EstimateJson;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
@@ -43,7 +44,7 @@ public final class EstimateCommand implements Command {
                                         "--max-time",
                                         "TIME",
                                         "time limit of the main search (default: 10s); with the",
-                                        "additional searches, the command takes up to 4 times as"
+                                        "additional searches, the command takes up to 5 times as"
                                                 + " long"),
                                 Options.flag(
                                         "--apply",
@@ -107,6 +108,7 @@ public final class EstimateCommand implements Command {
             }
             default -> {
                 var json = EstimateJson.of(ready.spec(), ready.instance(), size);
+                json.add("symbolicTrial", CheckJson.symbolicTrial(result.symbolic()));
                 applied.ifPresent(it ->
                         json.add("applied", EstimateJson.applied(size, it, keep.orElseThrow())));
                 console.say(json.toString());

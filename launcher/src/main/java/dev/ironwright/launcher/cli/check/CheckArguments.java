@@ -62,6 +62,12 @@ public record CheckArguments(
         return keeping(new Checkpoints(folder, every(options), Checkpoints.Origin.ANEW, words));
     }
 
+    /// Applies the search that the model's variant selects.
+    CheckArguments forVariant(ModelChoice.Ready ready, ParsedOptions options) {
+        var selected = options.search().forVariant(plan, ready.loaded().variant());
+        return new CheckArguments(choice, selected, expectation, trace, again);
+    }
+
     CheckArguments within(Duration left) {
         return new CheckArguments(choice, plan.withMaxTime(left), expectation, trace, again);
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
+import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
@@ -24,6 +25,7 @@ import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceFile;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.text.ProgressText;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -117,7 +119,9 @@ public final class CheckCommand implements Command {
         if (given.text("--goal").isPresent()) {
             return new GoalSearch(request.within(limit.left()), ready.get(), given).run(console);
         }
-        return check(new Run(request, ready.get(), limit, given), console);
+        return check(
+                new Run(request.forVariant(ready.get(), given), ready.get(), limit, given),
+                console);
     }
 
     /// The arguments, loaded model and time limit of one check.
@@ -167,7 +171,13 @@ public final class CheckCommand implements Command {
                             .formatted(option, Words.list(temporal)),
                     "Omit %s, or select other claims with --property.".formatted(option));
         }
-        var found = TerminalRunner.of(new ModelCheck(instance, plan, from, master), console);
+        var check = new ModelCheck(instance, plan, from, master);
+        var control = new Control();
+        var found =
+                TerminalRunner.run(
+                        console,
+                        control,
+                        line -> check.runAndAdvise(control, new ProgressText(line)));
         var asked = run.request.plan().withWorkers(found.report().plan().workers());
         return found.withReport(found.report().withPlan(asked));
     }

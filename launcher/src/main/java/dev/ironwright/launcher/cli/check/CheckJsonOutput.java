@@ -40,6 +40,7 @@ record CheckJsonOutput(Console console, ParsedOptions given) implements CheckOut
         json.add("boundedBy", PruningJson.bounds(report.instance()));
         json.add("violations", new AdditionalViolations(ready, report).json());
         json.add("undecided", LivenessJson.texts(found.undecided()));
+        CheckJson.addSymbolic(json, report.census().symbolic(), found.symbolic());
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             var sources = Optional.of(ready.loaded().sources());
             json.add("error", ErrorJson.of(mistake, sources));

@@ -91,8 +91,8 @@ public final class Options {
         return choice(
                 "--search",
                 Order.labels(),
-                "the order in which states are expanded; all but depth-first",
-                "find a shortest counterexample");
+                "the search algorithm; symbolic stores sets of states as decision",
+                "diagrams, which suits large models of loosely coupled hosts");
     }
 
     public static OptionSpec format() {

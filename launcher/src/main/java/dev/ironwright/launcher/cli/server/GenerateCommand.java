@@ -39,6 +39,10 @@ public final class GenerateCommand implements Command {
                                 OutputFile.forceOption(),
                                 Options.set(),
                                 Options.network(),
+                                Options.choice(
+                                        "--search",
+                                        List.of("breadth-first", "symbolic"),
+                                        "the search that finds the transitions to test"),
                                 Options.workers(),
                                 Options.value("--max-depth", "N", "limits the search depth to N"),
                                 Options.value("--max-states", "N", "explores N states at most"),
@@ -77,7 +81,9 @@ public final class GenerateCommand implements Command {
                 new Generation(
                         ready.spec(),
                         ready.loaded(),
-                        new ModelCheck(ready.instance(), plan),
+                        new ModelCheck(
+                                ready.instance(),
+                                options.search().forVariant(plan, ready.loaded().variant())),
                         choice.settings().keySet(),
                         options.number("--walks"),
                         output);
@@ -106,6 +112,7 @@ public final class GenerateCommand implements Command {
                 .settings(choice.settings())
                 .option("--network", options.text("--network"))
                 .options(options.has("--keep") ? Map.of("--keep", "") : Map.of())
+                .option("--search", options.text("--search"))
                 .option("--max-depth", options.text("--max-depth"))
                 .option("--max-states", options.text("--max-states"))
                 .option("--max-time", options.text("--max-time"))

@@ -12,13 +12,25 @@ import java.util.Optional;
 /// @param settings the bounds to check it with
 /// @param goals the reachability goals to check; all if empty
 /// @param hunks the source changes
+/// @param symbolic whether checks use symbolic search by default
 public record Variant(
         String name,
         String story,
         Optional<String> expect,
         Map<String, String> settings,
         List<String> goals,
-        List<Hunk> hunks) {
+        List<Hunk> hunks,
+        boolean symbolic) {
+    /// Creates a variant that does not select a search.
+    public Variant(
+            String name,
+            String story,
+            Optional<String> expect,
+            Map<String, String> settings,
+            List<String> goals,
+            List<Hunk> hunks) {
+        this(name, story, expect, settings, goals, hunks, false);
+    }
 
     /// A replacement of source lines. The old lines are matched ignoring indentation.
     ///

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.advice.AdviceText;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.liveness.ClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
@@ -199,6 +200,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                         out.text(
                                 "State space: %s. Run ./ironwright estimate to see how to reduce it."
                                         .formatted(EstimateDocument.forecast(it))));
+        result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
         var undecided = new ArrayList<>(result.undecided());
         for (var claim : result.claims()) {
             claim.notes().forEach(note -> out.warn(claim.claim() + " " + note));
@@ -207,7 +209,10 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
             }
         }
         if (report.verdict() instanceof Verdict.HoldsWithin within) {
-            undecided.removeAll(within.unreached());
+            // For unsupported claims, the verdict gives the names and the reason.
+            undecided.removeIf(name ->
+                    within.unreached().contains(name)
+                            || within.limit() == Verdict.Limit.UNSUPPORTED);
         }
         if (!undecided.isEmpty()) {
             out.text("Undecided, because the search ended early: " + Words.list(undecided) + ".");

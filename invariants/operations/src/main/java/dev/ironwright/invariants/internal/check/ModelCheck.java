@@ -24,6 +24,12 @@ public record ModelCheck(
         this(instance, plan, Optional.empty(), Optional.empty());
     }
 
+    /// Like [#run], and recommends symbolic search if a limit stops a search that it would help.
+    public LivenessReport runAndAdvise(Control control, Progress.Listener listener) {
+        var result = run(control, listener);
+        return after.isEmpty() && cluster.isEmpty() ? result.withSymbolicTrial(control) : result;
+    }
+
     public LivenessReport run(Control control, Progress.Listener listener) {
         if (after.isPresent()) {
             var report = Checker.checkAfter(after.get(), instance, plan, control, listener);

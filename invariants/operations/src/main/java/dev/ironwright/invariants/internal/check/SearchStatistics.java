@@ -28,19 +28,21 @@ public final class SearchStatistics {
         var counts = counts(census);
         counts.add(count(census.cells(), "host step"));
         out.items("", counts);
-        out.items(
-                "",
-                List.of(
-                        Words.duration(census.elapsed()),
-                        count(Math.round(census.rate())) + " generated/s",
-                        count(report.plan().workers(), "worker"),
-                        collisions(census)));
+        var speed = new ArrayList<>(List.of(Words.duration(census.elapsed())));
+        if (census.symbolic().isEmpty()) {
+            speed.add(count(Math.round(census.rate())) + " generated/s");
+        }
+        speed.add(count(report.plan().workers(), "worker"));
+        speed.add(collisions(census));
+        out.items("", speed);
         if (census.elapsed().compareTo(LONG) > 0) {
             var used = census.footprint();
             var bytes = new ArrayList<String>();
             bytes.add(Words.memory(used.memory()) + " of memory");
-            bytes.add(Words.memory(used.set() + used.tree()) + " for the set of states");
-            bytes.add(Words.memory(used.queue()) + " for the queue");
+            if (census.symbolic().isEmpty()) {
+                bytes.add(Words.memory(used.set() + used.tree()) + " for the set of states");
+                bytes.add(Words.memory(used.queue()) + " for the queue");
+            }
             if (used.disk() > 0) {
                 bytes.add(Words.memory(used.disk()) + " of disk");
             }
@@ -77,12 +79,17 @@ public final class SearchStatistics {
 
     private static List<String> counts(Census census) {
         var counts = new ArrayList<String>();
-        counts.add(count(census.distinct(), "distinct state"));
-        counts.add(count(census.generated()) + " generated");
+        counts.add(count(census.states(), "distinct state"));
+        counts.add(
+                census.symbolic()
+                        .map(it -> count(it.nodes(), "diagram node"))
+                        .orElse(count(census.generated()) + " generated"));
         if (census.queued() > 0) {
             counts.add(count(census.queued()) + " left on the queue");
         }
-        counts.add("depth " + count(census.depth()));
+        if (census.hasDepth()) {
+            counts.add("depth " + count(census.depth()));
+        }
         return counts;
     }
 

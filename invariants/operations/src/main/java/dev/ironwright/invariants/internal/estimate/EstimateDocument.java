@@ -30,6 +30,7 @@ public record EstimateDocument(Estimation.Result result) {
     public Document full() {
         var out = new DocumentBuilder();
         var size = result.size();
+        result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
         advice(size, out);
         if (!size.growths().isEmpty()) {
             out.heading("Growth with each bound");

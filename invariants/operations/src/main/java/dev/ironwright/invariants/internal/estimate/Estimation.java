@@ -1,9 +1,13 @@
 package dev.ironwright.invariants.internal.estimate;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Forecast;
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.Estimate;
 import dev.ironwright.invariants.advice.SizeReport;
+import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.protocols.model.Instance;
 
 import java.time.Duration;
@@ -19,10 +23,18 @@ public record Estimation(Instance instance, Plan plan, boolean apply) {
         if (plan.maxTime().equals(Plan.Limits.NONE.time())) {
             plan = plan.withMaxTime(Duration.ofSeconds(10));
         }
+        if (plan.order() == Order.SYMBOLIC) {
+            plan = plan.withOrder(Order.BREADTH_FIRST);
+        }
     }
 
     /// The estimated size, and the effect of the advice that was applied, if any.
-    public record Result(SizeReport size, Optional<SizeReport.Applied> applied) {}
+    ///
+    /// @param symbolic a trial that favours symbolic search
+    public record Result(
+            SizeReport size,
+            Optional<SizeReport.Applied> applied,
+            Optional<SymbolicTrial> symbolic) {}
 
     public Result run(Control control, Progress.Listener listener) {
         var size = SizeReport.of(instance, plan, control, listener);
@@ -30,6 +42,17 @@ public record Estimation(Instance instance, Plan plan, boolean apply) {
                 size,
                 apply && !control.stopped()
                         ? size.apply(instance, plan, control, listener)
-                        : Optional.empty());
+                        : Optional.empty(),
+                symbolicTrial(size.whole(), control));
+    }
+
+    private Optional<SymbolicTrial> symbolicTrial(Estimate explicit, Control control) {
+        if (explicit.complete()
+                || control.stopped()
+                || explicit.forecast().flatMap(Forecast::whyEndless).isPresent()) {
+            return Optional.empty();
+        }
+        var brief = plan.withMaxTime(plan.maxTime().dividedBy(2).plusMillis(1));
+        return SymbolicTrial.run(instance, brief, explicit.census(), control);
     }
 }

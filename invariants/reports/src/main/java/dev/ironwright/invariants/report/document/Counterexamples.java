@@ -36,9 +36,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                 continued ? "Given trace and shortest continuation" : "Shortest counterexample";
         add(
                 report.verdict(),
-                report.plan().order().shortest()
-                        ? shortest
-                        : "Counterexample, possibly not the shortest",
+                report.findsShortest() ? shortest : "Counterexample, possibly not the shortest",
                 report.remarks().shrunkFrom());
     }
 

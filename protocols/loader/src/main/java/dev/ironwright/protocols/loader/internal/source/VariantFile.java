@@ -24,6 +24,7 @@ final class VariantFile {
     private final List<String> goals = new ArrayList<>();
     private final List<Variant.Hunk> hunks = new ArrayList<>();
     private Optional<String> expect = Optional.empty();
+    private boolean symbolic;
 
     private VariantFile(SourceFile file) {
         this.file = file;
@@ -39,7 +40,8 @@ final class VariantFile {
                 reader.expect,
                 reader.settings,
                 reader.goals,
-                reader.hunks);
+                reader.hunks,
+                reader.symbolic);
     }
 
     private void read() {
@@ -52,7 +54,7 @@ final class VariantFile {
         while (at < lines.size()) {
             at = lines.get(at).isBlank() ? at + 1 : hunk(at);
         }
-        if (hunks.isEmpty() && settings.isEmpty() && goals.isEmpty()) {
+        if (hunks.isEmpty() && settings.isEmpty() && goals.isEmpty() && !symbolic) {
             throw wrong(
                     lines.size(),
                     "the variant changes nothing; add `- old` and `+ new` lines, or"
@@ -71,6 +73,11 @@ final class VariantFile {
             settings.put(setting[0].strip(), setting[1].strip());
         } else if (line.startsWith("goal:")) {
             goals.add(line.substring("goal:".length()).strip());
+        } else if (line.matches("search:\\s*\\S+\\s*")) {
+            symbolic = line.substring("search:".length()).strip().equals("symbolic");
+            if (!symbolic) {
+                throw wrong(number, "unknown search; write `search: symbolic`, or omit the line");
+            }
         } else {
             story.add(line.strip());
         }

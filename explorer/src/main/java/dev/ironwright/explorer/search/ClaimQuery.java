@@ -1,0 +1,64 @@
+package dev.ironwright.explorer.search;
+
+import dev.ironwright.explorer.tables.InboxReader;
+import dev.ironwright.protocols.Packet;
+
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/// One claim with each quantified component assigned to one host, for a search that evaluates
+/// claims on sets of states. It declares its inputs, so that it needs to be evaluated only once
+/// for each distinct combination of them.
+public interface ClaimQuery {
+    /// The role of a claim in a search.
+    enum Kind {
+        INVARIANT,
+        /// A step invariant or a refinement.
+        STEP,
+        CONSTRAINT,
+        /// A reachability goal, which fails where it is reached.
+        GOAL,
+        FINAL
+    }
+
+    /// A part of a state, or of the two states of a step, that determines the result.
+    sealed interface Input {
+        /// The value of a slot.
+        ///
+        /// @param key maps the ids of values that the claim cannot distinguish to the same id
+        record Value(int slot, boolean before, IntUnaryOperator key) implements Input {}
+
+        /// Whether the values of a slot before and after the step are equal.
+        record Equality(int slot) implements Input {}
+
+        /// All packets that a reader selects.
+        record AllPackets(InboxReader reader, boolean before) implements Input {}
+
+        /// Each packet of a type that one host has sent.
+        ///
+        /// @param position the packet's index in the argument of [#fails]
+        record EachPacket(Class<?> type, int sender, int position) implements Input {}
+    }
+
+    /// Returns the inputs. They can change during any call to a query of the same claim, which
+    /// invalidates the results of [#fails] since the last call of this method.
+    List<Input> inputs();
+
+    /// Returns true if the claim is false for some values of its constant components. Unlike the
+    /// other methods, this one may be called concurrently.
+    ///
+    /// @param before the state before the step; only the inputs need to be valid
+    /// @param packets the packet of each [Input.EachPacket]
+    /// @throws dev.ironwright.protocols.model.MistakeException if the claim throws
+    boolean fails(int[] before, int[] state, List<Packet<?>> packets);
+
+    /// Starts to restrict the inputs to the fields that the claim reads, which makes each
+    /// evaluation slower. Returns false if that is not possible, or was tried before.
+    boolean narrow();
+
+    /// Returns the inputs without the restriction of [#narrow].
+    List<Input> completeInputs();
+
+    /// Removes the restriction of [#narrow] permanently.
+    void widen();
+}

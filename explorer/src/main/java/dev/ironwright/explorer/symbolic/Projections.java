@@ -1,0 +1,142 @@
+package dev.ironwright.explorer.symbolic;
+
+import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY;
+import static dev.ironwright.explorer.symbolic.NodeTable.END;
+import static dev.ironwright.explorer.symbolic.NodeTable.child;
+import static dev.ironwright.explorer.symbolic.NodeTable.label;
+
+import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.explorer.search.ClaimQuery.Input;
+import dev.ironwright.explorer.tables.Tables;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Projects sets of states or transitions onto the inputs of claims.
+///
+/// A projected set is a diagram with only the levels that are read, whose labels are
+/// [views][LevelView]. Claims with the same inputs share all results.
+final class Projections {
+    private final Tables tables;
+    private final Levels levels;
+    private final Diagrams diagrams;
+    private final Diagrams.Cache projected;
+    private final Map<ViewKey, LevelView> views = new HashMap<>();
+    private final Map<List<LevelView>, Projection> projections = new HashMap<>();
+
+    /// The views of the levels that are read, as a linked list from the top down.
+    record Projection(int id, LevelView view, @Nullable Projection rest) {}
+
+    private record ViewKey(int level, Set<Input> inputs) {}
+
+    Projections(Tables tables, TransitionRelation relation) {
+        this.tables = tables;
+        levels = relation.levels;
+        diagrams = relation.diagrams;
+        projected = diagrams.newCache();
+    }
+
+    /// Returns the projection onto some inputs, or null if they read no level.
+    @Nullable Projection of(List<Input> inputs) {
+        var suffix = new ArrayList<LevelView>();
+        Projection result = null;
+        for (int index = levels.size() - 1; index >= 0; index--) {
+            int level = index;
+            var here = inputs.stream().filter(input -> reads(input, level)).distinct().toList();
+            if (!here.isEmpty()) {
+                var view =
+                        views.computeIfAbsent(
+                                new ViewKey(level, Set.copyOf(here)),
+                                _ -> new LevelView(tables, levels.get(level), here));
+                suffix.add(view);
+                var fresh = new Projection(projections.size(), view, result);
+                result = projections.computeIfAbsent(List.copyOf(suffix), _ -> fresh);
+            }
+        }
+        return result;
+    }
+
+    private boolean reads(Input input, int level) {
+        return switch (input) {
+            case Input.Value value -> levels.indexOf(value.slot()) == level;
+            case Input.Equality(int slot) -> levels.indexOf(slot) == level;
+            case Input.EachPacket each -> levels.indexOf(each.sender()) == level;
+            case Input.AllPackets _ -> level < tables.hosts();
+        };
+    }
+
+    int project(@Nullable Projection projection, int set) {
+        int used = 0;
+        for (var each = projection; each != null; each = each.rest) {
+            if (each.view.isEmpty()) {
+                return EMPTY;
+            }
+            used = each.view.level() + 1;
+        }
+        return set == EMPTY ? EMPTY : project(projection, diagrams.above(set, used), 0);
+    }
+
+    private int project(@Nullable Projection projection, int set, int level) {
+        if (projection == null) {
+            return END;
+        }
+        var view = projection.view;
+        int node = diagrams.below(set, view.level() - level);
+        int known = projected.get(projection.id, node);
+        if (known != PairMap.ABSENT) {
+            return known;
+        }
+        var result = diagrams.builder();
+        int child = EMPTY;
+        int rest = EMPTY;
+        for (long edge : diagrams.edges(node)) {
+            var views = view.of(label(edge));
+            if (views.length > 0 && child(edge) != child) {
+                child = child(edge);
+                rest = project(projection.rest, child, view.level() + 1);
+            }
+            for (int each : views) {
+                result.add(each, rest);
+            }
+        }
+        return projected.put(projection.id, node, result.build());
+    }
+
+    /// Returns the tuples of a set whose projections include one of the wanted tuples.
+    int select(@Nullable Projection projection, int set, int wanted) {
+        int present =
+                wanted == EMPTY ? EMPTY : diagrams.intersection(project(projection, set), wanted);
+        return select(projection, set, 0, present, new PairMap());
+    }
+
+    private int select(
+            @Nullable Projection projection, int node, int level, int wanted, PairMap results) {
+        if (wanted == EMPTY || projection == null) {
+            return wanted == EMPTY ? EMPTY : node;
+        }
+        int known = results.get(wanted, node);
+        if (known != PairMap.ABSENT) {
+            return known;
+        }
+        var result = diagrams.builder();
+        boolean read = projection.view.level() == level;
+        for (long edge : diagrams.edges(node)) {
+            int rest = read ? EMPTY : wanted;
+            if (read) {
+                for (int view : projection.view.of(label(edge))) {
+                    rest = diagrams.union(rest, diagrams.follow(wanted, view));
+                }
+            }
+            var below = read ? projection.rest : projection;
+            result.add(label(edge), select(below, child(edge), level + 1, rest, results));
+        }
+        int selected = result.build();
+        results.put(wanted, node, selected);
+        return selected;
+    }
+}

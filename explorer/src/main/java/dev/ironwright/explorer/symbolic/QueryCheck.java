@@ -1,0 +1,154 @@
+package dev.ironwright.explorer.symbolic;
+
+import static dev.ironwright.explorer.symbolic.NodeTable.EMPTY;
+import static dev.ironwright.explorer.symbolic.NodeTable.END;
+
+import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.search.ClaimQuery;
+import dev.ironwright.explorer.search.ClaimQuery.Input;
+import dev.ironwright.explorer.symbolic.Projections.Projection;
+import dev.ironwright.protocols.model.Mistake;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/// Evaluates a [ClaimQuery] on sets of states or transitions, once for each projected tuple.
+final class QueryCheck {
+    /// The number of new tuples from which on it pays to track the fields that a claim reads.
+    private static final int MANY_TUPLES = 1 << 13;
+
+    /// The factor by which tracking slows down an evaluation, and so must reduce their number.
+    private static final BigInteger TRACKING_COST = BigInteger.valueOf(16);
+
+    private final ClaimQuery query;
+    private final Diagrams diagrams;
+    private final Projections projections;
+    private final Optimizations optimizations;
+    private final TupleEvaluation.Resources resources;
+
+    private List<Input> inputs = List.of();
+    private @Nullable Projection projection;
+
+    /// The projected tuples that have been evaluated, and those for which the claim is false.
+    private int evaluated;
+
+    private int failed;
+
+    /// The projected tuples for which the claim throws, and the first such error.
+    private int threw;
+
+    private Optional<Mistake> error = Optional.empty();
+
+    /// @param optimizations decides when reads are tracked
+    QueryCheck(
+            ClaimQuery query,
+            Projections projections,
+            Optimizations optimizations,
+            TupleEvaluation.Resources resources) {
+        this.query = query;
+        this.projections = projections;
+        this.optimizations = optimizations;
+        this.resources = resources;
+        diagrams = resources.diagrams();
+        var _ = refresh();
+    }
+
+    /// Adopts the current inputs of the query. Returns true if they have changed.
+    private boolean refresh() {
+        var current = query.inputs();
+        if (current.equals(inputs)) {
+            return false;
+        }
+        inputs = current;
+        projection = projections.of(current);
+        evaluated = EMPTY;
+        failed = EMPTY;
+        threw = EMPTY;
+        error = Optional.empty();
+        return true;
+    }
+
+    /// Evaluates the claim for all tuples of a set.
+    void evaluate(int set) {
+        var _ = refresh();
+        do {
+            int all = projections.project(projection, set);
+            int fresh = diagrams.difference(all, evaluated);
+            if (fresh != EMPTY && !changesInputs(set, fresh)) {
+                var results = new TupleEvaluation(query, projection, resources);
+                results.add(fresh);
+                failed = diagrams.union(failed, results.failed());
+                threw = diagrams.union(threw, results.threw());
+                error = error.or(results::error);
+                evaluated = diagrams.union(evaluated, fresh);
+            }
+        } while (refresh());
+    }
+
+    /// Starts or abandons read tracking if there are many tuples.
+    private boolean changesInputs(int set, int fresh) {
+        var tuples = diagrams.count(fresh);
+        int many = optimizations.threshold(MANY_TUPLES, 1);
+        if (!optimizations.enabled() || tuples.compareTo(BigInteger.valueOf(many)) < 0) {
+            return false;
+        }
+        if (query.narrow()) {
+            return !query.inputs().equals(inputs);
+        }
+        var complete = query.completeInputs();
+        if (complete.equals(inputs) || tuples.compareTo(BigInteger.valueOf(MANY_TUPLES)) < 0) {
+            return false;
+        }
+        var untracked = diagrams.count(projections.project(projections.of(complete), set));
+        boolean useless = tuples.multiply(TRACKING_COST).compareTo(untracked) > 0;
+        if (useless) {
+            query.widen();
+        }
+        return useless;
+    }
+
+    /// Returns the subset in which the claim is false, after [#evaluate] for the same set.
+    int failing(int set) {
+        return projections.select(projection, set, failed);
+    }
+
+    /// Returns the subset in which the claim throws, after [#evaluate] for the same set.
+    int throwing(int set) {
+        return projections.select(projection, set, threw);
+    }
+
+    /// Returns the first error that the claim has raised.
+    Optional<Mistake> error() {
+        return error;
+    }
+
+    /// Returns true if the claim reads more than one level.
+    boolean spansLevels() {
+        return projection != null && projection.rest() != null;
+    }
+
+    /// Returns true if the claim is true for a value, or does not read its level. The claim
+    /// must not span levels.
+    boolean holds(int level, int value) {
+        if (projection == null || projection.view().level() != level) {
+            return true;
+        }
+        var views = diagrams.builder();
+        IntStream.of(projection.view().of(value)).forEach(view -> views.add(view, END));
+        var results = new TupleEvaluation(query, projection, resources);
+        results.add(views.build());
+        // An error is reported when the state is found as a successor.
+        return results.failed() == EMPTY && results.threw() == EMPTY;
+    }
+
+    void roots(IntConsumer into) {
+        into.accept(evaluated);
+        into.accept(failed);
+        into.accept(threw);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.ironwright.explorer.symbolic;
+
+import dev.ironwright.explorer.search.ClaimQuery;
+import dev.ironwright.explorer.symbolic.Projections.Projection;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/// Evaluates a query for each tuple of a projected set, in batches that all workers share.
+final class TupleEvaluation {
+    /// Batches double in size until they take this long, which bounds the delay of a stop.
+    private static final long BATCH_NANOS = 20_000_000;
+
+    private static final int MIN_BATCH = 1 << 5;
+    private static final int MAX_BATCH = 1 << 16;
+
+    /// The number of tuples that a worker takes at once.
+    private static final int SHARE = 16;
+
+    /// The work that an evaluation counts as.
+    private static final int EVALUATION = 32;
+
+    private final ClaimQuery query;
+    private final List<LevelView> views = new ArrayList<>();
+    private final Resources resources;
+    private final List<int[]> batch = new ArrayList<>();
+    private int batchSize = MIN_BATCH;
+    private int failed;
+    private int threw;
+    private Optional<Mistake> error = Optional.empty();
+
+    /// The services that all evaluations share.
+    ///
+    /// @param width the length of a state vector
+    /// @param onAllWorkers runs a task on each worker, and waits for all of them
+    record Resources(Diagrams diagrams, int width, Consumer<Runnable> onAllWorkers) {}
+
+    TupleEvaluation(ClaimQuery query, @Nullable Projection projection, Resources resources) {
+        this.query = query;
+        this.resources = resources;
+        for (var rest = projection; rest != null; rest = rest.rest()) {
+            views.add(rest.view());
+        }
+    }
+
+    /// Evaluates the query for all tuples of a set.
+    void add(int set) {
+        resources.diagrams.forEach(
+                set,
+                tuple -> {
+                    batch.add(tuple);
+                    if (batch.size() == batchSize) {
+                        flush();
+                    }
+                });
+        flush();
+    }
+
+    /// Returns the tuples for which the claim is false.
+    int failed() {
+        return failed;
+    }
+
+    /// Returns the tuples for which the claim throws.
+    int threw() {
+        return threw;
+    }
+
+    /// Returns the error of the first of those tuples.
+    Optional<Mistake> error() {
+        return error;
+    }
+
+    private void flush() {
+        long began = System.nanoTime();
+        var fails = new boolean[batch.size()];
+        var errors = new ConcurrentSkipListMap<Integer, Mistake>();
+        var next = new AtomicInteger();
+        Runnable task = () -> evaluate(next, fails, errors);
+        if (batch.size() > MIN_BATCH) {
+            resources.onAllWorkers.accept(task);
+        } else {
+            task.run();
+        }
+        failed = with(failed, IntStream.range(0, fails.length).filter(i -> fails[i]));
+        threw = with(threw, errors.keySet().stream().mapToInt(i -> i));
+        error = error.or(() -> errors.values().stream().findFirst());
+        resources.diagrams.spend(EVALUATION * batch.size());
+        batch.clear();
+        if (System.nanoTime() - began < BATCH_NANOS) {
+            batchSize = Math.min(MAX_BATCH, 2 * batchSize);
+        }
+    }
+
+    private int with(int set, IntStream indexes) {
+        var diagrams = resources.diagrams;
+        return diagrams.union(set, diagrams.setOf(indexes.mapToObj(batch::get).toList()));
+    }
+
+    private void evaluate(AtomicInteger next, boolean[] fails, Map<Integer, Mistake> errors) {
+        var before = new int[resources.width];
+        var state = new int[resources.width];
+        var packets = new ArrayList<Packet<?>>();
+        for (int from = next.getAndAdd(SHARE); from < fails.length; from = next.getAndAdd(SHARE)) {
+            for (int i = from; i < Math.min(from + SHARE, fails.length); i++) {
+                var tuple = batch.get(i);
+                for (int level = 0; level < tuple.length; level++) {
+                    views.get(level).load(tuple[level], before, state, packets);
+                }
+                try {
+                    fails[i] = query.fails(before, state, packets);
+                } catch (MistakeException e) {
+                    errors.put(i, e.mistake());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package dev.ironwright.invariants.claims;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
+
+import dev.ironwright.explorer.search.ClaimQuery;
+import dev.ironwright.explorer.search.ClaimQuery.Input;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Component;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Creates the queries with which symbolic search evaluates one claim: one for each assignment
+/// of hosts to its components. A packet component is assigned the host that sent the packet.
+final class ClaimQueries {
+    private final Tables tables;
+    private final ClaimEvaluator evaluator;
+    private final @Nullable RefinementTable refinement;
+    private final @Nullable ObservedPart candidates;
+    private final List<List<Choice>> choices = new ArrayList<>();
+
+    /// The reads of the claim itself, and of each abstraction function that it uses.
+    private final ClaimInputs own;
+
+    private final Map<Abstraction, ClaimInputs> abstractions = new LinkedHashMap<>();
+
+    /// The index of each component's part in the shape of [#own].
+    private final ImmutableIntArray positions;
+
+    /// What a state-dependent component is assigned to.
+    private sealed interface Choice {
+        record Part(ObservedPart part) implements Choice {}
+
+        record Sender(Class<?> message, int host) implements Choice {}
+    }
+
+    /// Callers must hold the lock on the tables.
+    ///
+    /// @param refinement the table of the claim, if it is a refinement
+    ClaimQueries(
+            Tables tables,
+            ObservedParts registry,
+            ClaimTable.Part claim,
+            @Nullable RefinementTable refinement) {
+        this.tables = tables;
+        this.refinement = refinement;
+        evaluator = claim.evaluator();
+        candidates = claim.candidates().orElse(null);
+        if (refinement == null) {
+            for (int component : evaluator.stateComponents()) {
+                choices.add(choicesOf(registry, claim.type().components().get(component)));
+            }
+        } else {
+            track(registry, registry.abstraction(claim.type()));
+        }
+        var shape = new ArrayList<ObservedPart>();
+        for (var each : choices) {
+            // Reads of a packet are not tracked, like those of a constant environment.
+            var part =
+                    !each.isEmpty() && each.getFirst() instanceof Choice.Part(var first)
+                            ? first
+                            : new ObservedPart.Variables(tables, -1);
+            shape.add(part);
+            if (part instanceof ObservedPart.Abstract(var abstraction)) {
+                track(registry, abstraction);
+            }
+        }
+        positions = ImmutableIntArray.copyOf(IntStream.range(0, shape.size()));
+        claim.candidates().ifPresent(shape::add);
+        own = new ClaimInputs(tables, registry, shape);
+    }
+
+    private void track(ObservedParts registry, Abstraction abstraction) {
+        abstractions.put(abstraction, new ClaimInputs(tables, registry, abstraction.parts()));
+    }
+
+    private List<Choice> choicesOf(ObservedParts registry, Component component) {
+        return component instanceof Component.Packets(var message)
+                ? IntStream.range(0, tables.hosts())
+                        .<Choice>mapToObj(host -> new Choice.Sender(message, host))
+                        .toList()
+                : registry.of(component).stream().<Choice>map(Choice.Part::new).toList();
+    }
+
+    List<ClaimQuery> all() {
+        return Lists.cartesianProduct(choices).stream()
+                .<ClaimQuery>map(it -> new Query(List.copyOf(it)))
+                .toList();
+    }
+
+    private int version() {
+        int sum = own.version();
+        for (var each : abstractions.values()) {
+            sum += each.version();
+        }
+        return sum;
+    }
+
+    private final class Query implements ClaimQuery {
+        private final List<Choice> assigned;
+
+        /// The version of the inputs that the search knows.
+        private int announced;
+
+        Query(List<Choice> assigned) {
+            this.assigned = assigned;
+        }
+
+        @Override
+        public List<Input> inputs() {
+            announced = version();
+            return inputs(true);
+        }
+
+        @Override
+        public List<Input> completeInputs() {
+            return inputs(false);
+        }
+
+        private List<Input> inputs(boolean restricted) {
+            var inputs = new ArrayList<Input>();
+            int packets = 0;
+            for (int i = 0; i < assigned.size(); i++) {
+                switch (assigned.get(i)) {
+                    case Choice.Part(var part) -> own.add(i, part, false, restricted, inputs);
+                    case Choice.Sender(var message, int host) ->
+                            inputs.add(new Input.EachPacket(message, host, packets++));
+                }
+            }
+            if (candidates != null) {
+                own.add(assigned.size(), candidates, false, restricted, inputs);
+            }
+            abstractions.forEach((abstraction, reads) -> {
+                var parts = abstraction.parts();
+                for (int i = 0; i < parts.size(); i++) {
+                    reads.add(i, parts.get(i), false, restricted, inputs);
+                    if (refinement != null) {
+                        reads.add(i, parts.get(i), true, restricted, inputs);
+                    }
+                }
+            });
+            return inputs;
+        }
+
+        @Override
+        public boolean fails(int[] before, int[] state, List<Packet<?>> packets) {
+            for (var each : abstractions.entrySet()) {
+                each.getValue().track(tracker -> each.getKey().recordReads(tracker, state));
+                if (refinement != null) {
+                    each.getValue().track(tracker -> each.getKey().recordReads(tracker, before));
+                }
+            }
+            // With outdated inputs, the arguments may combine values that never occur together.
+            if (!abstractions.isEmpty() && version() != announced) {
+                return false;
+            }
+            if (refinement != null) {
+                return !refinement.allows(before, state);
+            }
+            var values = values(before, state, packets);
+            var witnesses =
+                    candidates == null
+                            ? List.of()
+                            : (List<?>) candidates.valueIn(before, state, tables);
+            own.track(tracker -> tracker.fails(evaluator, positions, values, witnesses));
+            return version() == announced && evaluator.firstFailure(values, witnesses).isPresent();
+        }
+
+        private List<List<?>> values(int[] before, int[] state, List<Packet<?>> packets) {
+            var values = new ArrayList<List<?>>(assigned.size());
+            int packet = 0;
+            for (var choice : assigned) {
+                values.add(
+                        List.of(
+                                choice instanceof Choice.Part(var part)
+                                        ? part.valueIn(before, state, tables)
+                                        : packets.get(packet++)));
+            }
+            return values;
+        }
+
+        @Override
+        public boolean narrow() {
+            boolean narrowed = own.narrow();
+            for (var each : abstractions.values()) {
+                narrowed |= each.narrow();
+            }
+            return narrowed;
+        }
+
+        @Override
+        public void widen() {
+            own.widen();
+            abstractions.values().forEach(ClaimInputs::widen);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.ironwright.invariants.estimate;
+
+import com.google.common.collect.Comparators;
+
+import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Forecast;
+import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A short symbolic search whose result favours it over the explicit search.
+///
+/// @param census the statistics of the trial
+/// @param conclusive whether the trial reached a verdict
+public record SymbolicTrial(Census census, boolean conclusive) {
+    private static final Set<Verdict.Limit> RESOURCES =
+            Set.of(
+                    Verdict.Limit.STATES,
+                    Verdict.Limit.TIME,
+                    Verdict.Limit.MEMORY,
+                    Verdict.Limit.DISK);
+
+    /// A search that was stopped sooner than this is not worth a trial.
+    private static final Duration MIN_SEARCH = Duration.ofSeconds(1);
+
+    private static final Duration MIN_TRIAL = Duration.ofSeconds(2);
+    private static final Duration MAX_TRIAL = Duration.ofSeconds(10);
+
+    /// The factor by which the trial must beat the explicit search in states per second, or by
+    /// which its own rate must have grown in the last round.
+    private static final double MIN_GAIN = 3;
+
+    /// The number of states per diagram node from which on a growing rate is significant.
+    private static final double MIN_COMPRESSION = 200;
+
+    /// Runs a trial after an explicit search that ran out of a resource. It takes a fifth of the
+    /// search's time, but two to ten seconds.
+    public static Optional<SymbolicTrial> after(Report report, Control control) {
+        var explicit = report.census();
+        boolean wanted =
+                report.verdict() instanceof Verdict.HoldsWithin within
+                        && RESOURCES.contains(within.limit())
+                        && explicit.symbolic().isEmpty()
+                        && explicit.elapsed().compareTo(MIN_SEARCH) >= 0
+                        && report.remarks().forecast().flatMap(Forecast::whyEndless).isEmpty();
+        var time =
+                Comparators.max(
+                        MIN_TRIAL, Comparators.min(MAX_TRIAL, explicit.elapsed().dividedBy(5)));
+        return wanted
+                ? run(report.instance(), report.plan().withMaxTime(time), explicit, control)
+                : Optional.empty();
+    }
+
+    /// Searches symbolically for the plan's time, and returns the trial if it helps.
+    ///
+    /// @param explicit the statistics of an incomplete explicit search
+    public static Optional<SymbolicTrial> run(
+            Instance instance, Plan plan, Census explicit, Control control) {
+        var storage =
+                new Storage(
+                        Storage.Identity.EXACT,
+                        plan.storage().memory(),
+                        plan.storage().room(),
+                        Optional.empty());
+        var symbolic =
+                Plan.DEFAULT
+                        .withOrder(Order.SYMBOLIC)
+                        .withStorage(storage)
+                        .withWorkers(plan.workers())
+                        .withDeadlock(plan.deadlock())
+                        .withMaxTime(plan.maxTime());
+        var rounds = new ArrayList<Census>();
+        Report report;
+        try {
+            var tables = new Tables(instance);
+            report =
+                    Explorer.explore(
+                            tables,
+                            new Claims(tables),
+                            symbolic,
+                            control,
+                            it -> record(it, rounds));
+        } catch (MistakeException _) {
+            return Optional.empty();
+        }
+        if (!(report.verdict() instanceof Verdict.HoldsWithin)) {
+            return Optional.of(new SymbolicTrial(report.census(), true))
+                    .filter(_ -> !(report.verdict() instanceof Verdict.Failed));
+        }
+        return helps(rounds, explicit) && !control.stopped()
+                ? Optional.of(new SymbolicTrial(rounds.getLast(), false))
+                : Optional.empty();
+    }
+
+    /// Keeps the first snapshot of each new record in the number of states.
+    private static void record(Progress progress, List<Census> rounds) {
+        if (progress instanceof Progress.Snapshot(var _, var census, var _)
+                && (rounds.isEmpty() || census.distinct() > rounds.getLast().distinct())) {
+            rounds.add(census);
+        }
+    }
+
+    /// Symbolic search starts slowly, because it first has to evaluate the steps of the hosts. A
+    /// small diagram with a quickly growing rate therefore also counts.
+    static boolean helps(List<Census> rounds, Census explicit) {
+        if (rounds.size() < 2) {
+            return false;
+        }
+        var last = rounds.getLast();
+        boolean compact =
+                last.distinct() >= MIN_COMPRESSION * last.symbolic().orElseThrow().nodes();
+        return rate(last) >= MIN_GAIN * rate(explicit)
+                || compact && rate(last) >= MIN_GAIN * rate(rounds.get(rounds.size() - 2));
+    }
+
+    private static double rate(Census census) {
+        return census.distinct() / Math.max(1e-3, census.elapsed().toNanos() / 1e9);
+    }
+}

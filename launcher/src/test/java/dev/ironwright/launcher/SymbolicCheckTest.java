@@ -1,0 +1,166 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// End-to-end tests of `--search symbolic`.
+class SymbolicCheckTest {
+    private static final String COUNTERS =
+            """
+            import dev.ironwright.protocols.*;
+            public class Counters implements Protocol<Counters.Bounds> {
+                record Bounds(@Default("2") int hosts) {}
+                record Counter(int n) {}
+                public Setup setup(Bounds b) { return new Setup().hosts(Counter.class, b.hosts, at -> Outcome.to(new Counter(0))); }
+                record Count() implements HostAction<Counter> {
+                    public Outcome<Counter> step(Counter c, Local at) { return to(new Counter((c.n + 1) % 10)); }
+                }
+            }
+            """;
+
+    @TempDir private Path folder;
+
+    private String counters(String variant) throws IOException {
+        Files.writeString(folder.resolve("Counters.wide.variant"), variant);
+        return Files.writeString(folder.resolve("Counters.java"), COUNTERS).toString();
+    }
+
+    @Test
+    void figuresThatDoNotApplyAreNull() {
+        var json =
+                Run.of(
+                                "check",
+                                "two-phase-commit",
+                                "--search",
+                                "symbolic",
+                                "--format",
+                                "json",
+                                "--coverage")
+                        .json();
+
+        assertEquals("holds", json.get("verdict").getAsString());
+        assertEquals(288, json.get("distinctStates").getAsLong());
+        assertTrue(json.get("exact").getAsBoolean());
+        assertTrue(json.get("diagramNodes").getAsLong() > 0);
+        for (var key : List.of("generatedStates", "depth", "setBytes", "queueBytes")) {
+            assertTrue(json.get(key).isJsonNull(), key);
+        }
+        var action =
+                json.getAsJsonObject("coverage").getAsJsonArray("actions").get(0).getAsJsonObject();
+        assertTrue(action.get("enabled").getAsLong() > 0);
+        assertTrue(action.get("newStates").isJsonNull());
+    }
+
+    @Test
+    void aCounterexampleIsThatOfTheExplicitSearch() {
+        var explicit = Run.of("check", "lock:ignores-epochs", "--format", "json");
+        var symbolic =
+                Run.of("check", "lock:ignores-epochs", "--format", "json", "--search", "symbolic");
+
+        assertEquals(explicit.exit(), symbolic.exit());
+        assertEquals(
+                explicit.json().getAsJsonObject("trace").get("states"),
+                symbolic.json().getAsJsonObject("trace").get("states"));
+    }
+
+    @Test
+    void livenessClaimsAreNamedAndMakeTheVerdictInconclusive() {
+        var explicit = Run.of("check", "lock", "--set", "fair=true", "--format", "json").json();
+        var claim =
+                explicit.getAsJsonArray("temporal")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("claim")
+                        .getAsString();
+
+        var run = Run.of("check", "lock", "--set", "fair=true", "--search", "symbolic");
+        var text = run.out().replaceAll("\\s+", " ");
+        assertEquals(78, run.exit(), text);
+        assertTrue(text.contains(claim) && text.contains("does not support liveness claims"), text);
+        assertFalse(text.contains("Holds:"), text);
+    }
+
+    @Test
+    void aConfigurationSelectsTheSearchUnlessAnOptionDoes() throws IOException {
+        var spec = counters("Many counters.\r\nsearch: symbolic\r\nset: hosts=20\r\n") + ":wide";
+
+        var wide = Run.of("check", spec);
+        assertTrue(
+                wide.verdict().startsWith("Holds: all 100,000,000,000,000,000,000 states"),
+                wide.out());
+        var explicit =
+                Run.of(
+                        "check",
+                        spec,
+                        "--search",
+                        "breadth-first",
+                        "--set",
+                        "hosts=2",
+                        "--format",
+                        "json");
+        assertEquals("breadth-first", explicit.json().get("search").getAsString());
+    }
+
+    @Test
+    void aMisspelledSearchInAConfigurationIsRejected() throws IOException {
+        var run = Run.of("check", counters("search: symbolc\nset: hosts=20\n") + ":wide");
+
+        assertTrue(run.exit() != 0 && run.err().contains("search: symbolic"), run.err());
+    }
+
+    @Test
+    void aStoppedSearchAndAnEstimateRecommendSymbolicSearch() throws IOException {
+        var model = counters("set: hosts=2\n");
+
+        for (var command : List.of("check", "estimate")) {
+            var run = Run.of(command, model, "--set", "hosts=12", "--max-time", "3s");
+            assertTrue(run.out().contains("Try --search symbolic."), run.out());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--keep-going",
+                "--goal=LastHostHolds",
+                "--symmetry=on",
+                "--checkpoint=saved"
+            })
+    void anOptionThatNeedsExplicitSearchIsRejected(String option) {
+        var run = Run.of("check", "lock", "--search", "symbolic", option);
+
+        assertEquals(151, run.exit());
+        assertTrue(run.err().contains(option.replaceAll("=.*", "")), run.err());
+    }
+
+    @Test
+    void generateComparesTheSameStepsAsAfterAnExplicitSearch() {
+        var explicit =
+                Run.of("generate", "two-phase-commit", "--out", folder.resolve("a").toString());
+        var symbolic =
+                Run.of(
+                        "generate",
+                        "two-phase-commit",
+                        "--out",
+                        folder.resolve("b").toString(),
+                        "--search",
+                        "symbolic");
+
+        assertEquals(0, symbolic.exit(), symbolic.err());
+        assertTrue(symbolic.out().contains("diagram nodes"), symbolic.out());
+        assertEquals(
+                explicit.out().substring(explicit.out().indexOf("Code matches")),
+                symbolic.out().substring(symbolic.out().indexOf("Code matches")));
+    }
+}
