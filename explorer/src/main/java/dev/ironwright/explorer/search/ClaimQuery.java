@@ -40,9 +40,12 @@ public interface ClaimQuery {
         record EachPacket(Class<?> type, int sender, int position) implements Input {}
     }
 
-    /// Returns the inputs. They can change during any call to a query of the same claim, which
-    /// invalidates the results of [#fails] since the last call of this method.
+    /// Returns the current inputs, for which [#fails] is valid as long as the [#version] stays.
     List<Input> inputs();
+
+    /// Returns a number that increases whenever the inputs change, which any call to a query of
+    /// the same claim can cause.
+    int version();
 
     /// Returns true if the claim is false for some values of its constant components. Unlike the
     /// other methods, this one may be called concurrently.

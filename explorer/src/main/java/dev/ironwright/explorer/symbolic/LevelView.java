@@ -132,7 +132,8 @@ final class LevelView {
         }
         var type = quantified.get(chosen.size()).type();
         for (var channel : outgoing) {
-            for (int message : channel.content(after[channel.slot()]).toArray()) {
+            for (int message :
+                    channel.content(after[channel.slot()]).stream().distinct().toArray()) {
                 if (type.isInstance(channel.packet(message).message())) {
                     chosen.add(channel.packet(message));
                     addViews(label, fold(fold(key, channel.to()), message), chosen, views);

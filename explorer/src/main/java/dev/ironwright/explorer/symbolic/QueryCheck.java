@@ -31,6 +31,7 @@ final class QueryCheck {
     private final Optimizations optimizations;
     private final TupleEvaluation.Resources resources;
 
+    private int version = -1;
     private List<Input> inputs = List.of();
     private @Nullable Projection projection;
 
@@ -60,12 +61,12 @@ final class QueryCheck {
 
     /// Adopts the current inputs of the query. Returns true if they have changed.
     private boolean refresh() {
-        var current = query.inputs();
-        if (current.equals(inputs)) {
+        if (query.version() == version) {
             return false;
         }
-        inputs = current;
-        projection = projections.of(current);
+        version = query.version();
+        inputs = query.inputs();
+        projection = projections.of(inputs);
         evaluated = EMPTY;
         failed = EMPTY;
         threw = EMPTY;
@@ -98,7 +99,7 @@ final class QueryCheck {
             return false;
         }
         if (query.narrow()) {
-            return !query.inputs().equals(inputs);
+            return true;
         }
         var complete = query.completeInputs();
         if (complete.equals(inputs) || tuples.compareTo(BigInteger.valueOf(MANY_TUPLES)) < 0) {

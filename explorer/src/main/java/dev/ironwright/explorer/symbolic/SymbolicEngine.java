@@ -8,6 +8,7 @@ import dev.ironwright.explorer.store.HeapSet;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.protocols.model.Mistake;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,18 +82,19 @@ public final class SymbolicEngine {
 
     /// Saturates the initial states without checking claims, to measure the [#work].
     void saturateInitialStates(int depth) {
-        int states = NodeTable.EMPTY;
-        for (var state : context.tables().initial()) {
-            if (context.monitor().admits(Arrival.at(state))) {
-                states = diagrams.union(states, initialSet(state));
-            }
-        }
-        var _ = saturation.close(states, depth);
+        var admitted =
+                context.tables().initial().stream()
+                        .filter(state -> context.monitor().admits(Arrival.at(state)));
+        var _ = saturation.close(initialSet(admitted.toList()), depth);
     }
 
-    /// Returns the set of one initial state.
-    int initialSet(int[] state) {
-        return diagrams.singleton(relation.levels.encodeInitial(state));
+    /// Returns the set of some initial states.
+    int initialSet(List<int[]> states) {
+        return diagrams.setOf(
+                states.stream()
+                        .map(relation.levels::encodeInitial)
+                        .sorted(Arrays::compare)
+                        .toList());
     }
 
     /// Sets the source of the sets that the current run uses.

@@ -106,9 +106,11 @@ public final class SymbolicRun {
     public void start(List<int[]> states) {
         engine.protect(this::roots);
         initial.addAll(states);
-        replay.enter(
-                state -> reached = diagrams.union(reached, engine.initialSet(state)),
-                state -> pruned = diagrams.union(pruned, engine.initialSet(state)));
+        var admitted = new ArrayList<int[]>();
+        var excluded = new ArrayList<int[]>();
+        replay.enter(admitted::add, excluded::add);
+        reached = engine.initialSet(admitted);
+        pruned = engine.initialSet(excluded);
         if (!findings.any()) {
             var _ = violatingConstraints(pruned);
         }

@@ -95,7 +95,7 @@ final class ClaimQueries {
                 .toList();
     }
 
-    private int version() {
+    private int currentVersion() {
         int sum = own.version();
         for (var each : abstractions.values()) {
             sum += each.version();
@@ -111,6 +111,11 @@ final class ClaimQueries {
 
         Query(List<Choice> assigned) {
             this.assigned = assigned;
+        }
+
+        @Override
+        public int version() {
+            return currentVersion();
         }
 
         @Override
