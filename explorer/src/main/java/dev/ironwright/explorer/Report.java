@@ -91,7 +91,8 @@ public record Report(
         return switch (verdict) {
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
                     true;
-            case Verdict.HoldsWithin _, Verdict.Failed _ -> false;
+            case Verdict.HoldsWithin within -> within.limit() == Verdict.Limit.UNSUPPORTED;
+            case Verdict.Failed _ -> false;
             case Verdict.Violated _, Verdict.Deadlock _ ->
                     plan.keepsGoing() && manner.remarks.wholeAfter(verdict);
         };

@@ -89,6 +89,38 @@ class SymbolicCheckTest {
         assertEquals(78, run.exit(), text);
         assertTrue(text.contains(claim) && text.contains("does not support liveness claims"), text);
         assertFalse(text.contains("Holds:"), text);
+
+        var junit =
+                Run.of(
+                                "check",
+                                "lock",
+                                "--set",
+                                "fair=true",
+                                "--search",
+                                "symbolic",
+                                "--format",
+                                "junit")
+                        .out();
+        assertEquals(
+                explicit.getAsJsonArray("temporal").size(),
+                junit.lines().filter(it -> it.contains("<skipped")).count(),
+                junit);
+        assertFalse(junit.contains("stopped early"), junit);
+    }
+
+    @Test
+    void aConstraintThatPreventsSaturationIsReported() throws IOException {
+        var constraint =
+                "record Near(At<Counter> a, At<Counter> b) implements Constraint { public boolean"
+                    + " holds() { return a.state().n - b.state().n < 3; } }";
+        var source =
+                COUNTERS.replace(
+                        "record Counter(int n) {}", "record Counter(int n) {}\n" + constraint);
+        var model = Files.writeString(folder.resolve("Counters.java"), source).toString();
+
+        assertTrue(Run.of("check", model, "--search", "symbolic").out().contains("saturation off"));
+        assertFalse(
+                Run.of("check", "lock", "--search", "symbolic").out().contains("saturation off"));
     }
 
     @Test

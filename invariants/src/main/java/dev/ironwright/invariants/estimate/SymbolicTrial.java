@@ -38,7 +38,9 @@ public record SymbolicTrial(Census census, boolean conclusive) {
     /// A search that was stopped sooner than this is not worth a trial.
     private static final Duration MIN_SEARCH = Duration.ofSeconds(1);
 
-    private static final Duration MIN_TRIAL = Duration.ofSeconds(2);
+    /// A shorter trial would measure only the warm-up of the JVM.
+    public static final Duration MIN_TRIAL = Duration.ofSeconds(2);
+
     private static final Duration MAX_TRIAL = Duration.ofSeconds(10);
 
     /// The factor by which the trial must beat the explicit search in states per second, or by

@@ -20,7 +20,7 @@ public record Evidence(Subject subject, LivenessReport found, Duration time) {
 
     /// Returns whether the safety search completed, which liveness checking requires.
     boolean exploredAll() {
-        return verdict() instanceof Verdict.Holds || !found.claims().isEmpty();
+        return found.report().exploredAll() || !found.claims().isEmpty();
     }
 
     /// Returns the number of claims checked in this search.

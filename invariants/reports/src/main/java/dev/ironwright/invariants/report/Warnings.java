@@ -61,7 +61,10 @@ public final class Warnings {
             case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ -> all(report, List.of());
             case Verdict.Unreached(var goals) -> all(report, goals);
             case Verdict.HoldsWithin(var limit, var _, var unreached) ->
-                    limit == Verdict.Limit.CANCELLED ? List.of() : all(report, unreached);
+                    limit == Verdict.Limit.CANCELLED
+                                    || limit == Verdict.Limit.TIME && report.census().cells() == 0
+                            ? List.of()
+                            : all(report, unreached);
             case Verdict.Violated _, Verdict.Deadlock _, Verdict.Failed _ -> List.of();
         };
     }

@@ -149,9 +149,16 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
                                 "The claim is violated. Run check --property "
                                         + name
                                         + " to see the counterexample.";
-                        case UNDECIDED -> "Not decided: the search stopped early.";
+                        case UNDECIDED -> "Not decided: %s.".formatted(whyUndecided());
                     };
             return new Finding(name, outcome, about, message, List.of(), place, List.of());
+        }
+
+        private String whyUndecided() {
+            return found.report().verdict() instanceof Verdict.HoldsWithin within
+                            && within.limit() == Verdict.Limit.UNSUPPORTED
+                    ? VerdictSentence.cause(within.limit())
+                    : "the search stopped early";
         }
 
         /// An incomplete search never yields `HOLDS` for an invariant.

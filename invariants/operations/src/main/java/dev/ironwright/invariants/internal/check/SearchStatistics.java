@@ -7,6 +7,7 @@ import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.SymmetryUse;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 
@@ -71,10 +72,24 @@ public final class SearchStatistics {
             out.text(
                     "symmetry %s: %s".formatted(symmetry.reduced() ? "on" : "off", symmetry.why()));
         }
+        if (isSlowedByConstraint(report)) {
+            out.text(
+                    "saturation off: A constraint reads several hosts or packets, so the search"
+                        + " went level by level, which is slower.");
+        }
         var order = report.partialOrder();
         if (!order.equals(PartialOrderUse.NONE)) {
             out.text("partial order %s: %s".formatted(order.reduced() ? "on" : "off", order.why()));
         }
+    }
+
+    /// Returns true if only a constraint can explain why a symbolic search went level by level.
+    private static boolean isSlowedByConstraint(Report report) {
+        return report.census().symbolic().filter(Census.Symbolic::breadthFirst).isPresent()
+                && report.verdict().counterexample().isEmpty()
+                && !(report.verdict() instanceof Verdict.Failed)
+                && report.plan().optimizations().enabled()
+                && report.plan().maxDepth() == Integer.MAX_VALUE;
     }
 
     private static List<String> counts(Census census) {

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.internal.estimate;
 
+import com.google.common.collect.Comparators;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Order;
@@ -52,7 +54,9 @@ public record Estimation(Instance instance, Plan plan, boolean apply) {
                 || explicit.forecast().flatMap(Forecast::whyEndless).isPresent()) {
             return Optional.empty();
         }
-        var brief = plan.withMaxTime(plan.maxTime().dividedBy(2).plusMillis(1));
+        var brief =
+                plan.withMaxTime(
+                        Comparators.max(SymbolicTrial.MIN_TRIAL, plan.maxTime().dividedBy(2)));
         return SymbolicTrial.run(instance, brief, explicit.census(), control);
     }
 }
