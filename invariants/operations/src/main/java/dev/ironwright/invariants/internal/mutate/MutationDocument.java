@@ -168,7 +168,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
             case TIME -> "--budget " + Words.duration(result.plan().maxTime());
             case STATES -> "--max-states " + count(result.plan().maxStates());
             case DEPTH -> "--max-depth " + count(result.plan().maxDepth());
-            case MEMORY, DISK, CANCELLED, CONSTRAINT -> VerdictSentence.cause(limit);
+            case MEMORY, DISK, CANCELLED, CONSTRAINT, UNSUPPORTED -> VerdictSentence.cause(limit);
         };
     }
 }
