@@ -48,6 +48,13 @@
       <artifactId>ironwright-launcher</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
+      <!-- The launcher's binding would discard Spark's error messages. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- A cluster has it. -->
     <dependency>

@@ -31,7 +31,10 @@ public final class Main {
         }
         int exit = commands.run(words);
         Interruption.over();
-        System.exit(exit);
+        // YARN reports a driver that calls System.exit as failed, even with status 0.
+        if (exit != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
+            System.exit(exit);
+        }
     }
 
     /// Runs a command line without a terminal, and returns its exit code.

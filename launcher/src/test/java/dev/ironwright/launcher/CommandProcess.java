@@ -15,11 +15,19 @@ record CommandProcess(Process process) {
 
     /// @param by the words of the command that starts it
     static CommandProcess of(List<String> by, List<String> words) throws IOException {
+        return of(by, List.of(), Main.class, words);
+    }
+
+    /// @param options options for the JVM
+    static CommandProcess of(
+            List<String> by, List<String> options, Class<?> main, List<String> words)
+            throws IOException {
         var all = new ArrayList<>(by);
         all.addAll(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
         all.add(System.getProperty("java.class.path"));
         all.add("--enable-native-access=ALL-UNNAMED");
-        all.add(Main.class.getName());
+        all.addAll(options);
+        all.add(main.getName());
         all.addAll(words);
         return new CommandProcess(
                 new ProcessBuilder(all).redirectError(ProcessBuilder.Redirect.DISCARD).start());

@@ -6,6 +6,8 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.protocols.loader.PortableInstance;
 
+import org.apache.spark.util.SerializableConfiguration;
+
 import java.io.Serializable;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// own transition tables from it.
 ///
 /// @param id a unique id for the search
-record SharedSearch(String id, PortableInstance protocol) implements Serializable {
+/// @param hadoop the driver's Hadoop configuration, which executors may lack
+record SharedSearch(String id, PortableInstance protocol, SerializableConfiguration hadoop)
+        implements Serializable {
 
     /// What this process takes part with.
     private static final Map<String, Part> PARTS = new ConcurrentHashMap<>();
@@ -35,6 +39,7 @@ record SharedSearch(String id, PortableInstance protocol) implements Serializabl
     }
 
     private Part begin() {
+        SparkProvider.use(hadoop.value());
         var instance = protocol.instance();
         var tables = new Tables(instance);
         return new Part(

@@ -1,14 +1,58 @@
 package dev.ironwright.cluster;
 
+import dev.ironwright.cluster.hadoop.HadoopProvider;
+import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.cluster.Cluster;
+import dev.ironwright.explorer.cluster.ClusterOptions;
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.protocols.model.Instance;
 
-/// Provides the Apache Spark back end for distributed search.
+import org.apache.hadoop.conf.Configuration;
+import org.apache.spark.SparkConf;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// Provides the Apache Spark back end for distributed search, and Hadoop's file systems.
 public final class SparkProvider implements ClusterProvider {
 
+    private static @Nullable Configuration hadoop;
+
     @Override
-    public Cluster connect(String master, Instance instance) {
-        return new SparkCluster(master, instance);
+    public Cluster connect(ClusterOptions options, Instance instance) {
+        return new SparkCluster(options, instance, new SparkConf());
+    }
+
+    @Override
+    public Path path(String url) {
+        try {
+            return new HadoopProvider(hadoopConfiguration()).path(url);
+        } catch (IOException | RuntimeException e) {
+            // Hadoop reports unknown hosts and missing connector classes as unchecked exceptions.
+            throw new CheckpointException(
+                    ("cannot open the file system of %s: %s. Check the URL and the Hadoop"
+                                    + " configuration in HADOOP_CONF_DIR.")
+                            .formatted(url, e.getMessage()),
+                    e);
+        }
+    }
+
+    /// Makes this process use the Hadoop configuration of the driver's Spark context.
+    static synchronized void use(Configuration configuration) {
+        hadoop = configuration;
+    }
+
+    /// The driver reads a checkpoint before it has a Spark context, so it applies the
+    /// `spark.hadoop.*` settings itself.
+    private static synchronized Configuration hadoopConfiguration() {
+        if (hadoop == null) {
+            var configuration = new Configuration();
+            for (var setting : new SparkConf().getAllWithPrefix("spark.hadoop.")) {
+                configuration.set(setting._1(), setting._2());
+            }
+            hadoop = configuration;
+        }
+        return hadoop;
     }
 }

@@ -3,25 +3,23 @@ package dev.ironwright.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
+import org.apache.spark.SparkConf;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -39,15 +37,16 @@ class SparkClusterTest {
     })
     void countsAreKnown(String model, String bound, String value, long distinct, int depth) {
         var settings = bound == null ? Map.<String, String>of() : Map.of(bound, value);
-        var report = check("local[2]", instance(model, settings), Progress.Listener.SILENT);
+        var report =
+                check("local[2]", Searches.instance(model, settings), Progress.Listener.SILENT);
         assertEquals(distinct, report.census().distinct());
         assertTrue(depth == 0 || depth == report.census().depth());
     }
 
     @Test
     void theShortestTraceIsThatOfOneProcess() {
-        var instance = instance("paxos:small-quorum", Map.of());
-        var alone = Checker.check(instance, plan(), new Control(), Progress.Listener.SILENT);
+        var instance = Searches.instance("paxos:small-quorum", Map.of());
+        var alone = Checker.check(instance, Searches.PLAN, new Control(), Progress.Listener.SILENT);
         assertTrue(alone.verdict() instanceof Verdict.Violated);
         assertEquals(
                 alone.verdict(), check("local[2]", instance, Progress.Listener.SILENT).verdict());
@@ -55,13 +54,13 @@ class SparkClusterTest {
 
     @Test
     void anotherWorkerDoesWhatALostOneDid() throws IOException {
-        Files.writeString(Path.of(System.getenv("SPARK_HOME"), "RELEASE"), "for tests\n");
+        StandaloneCluster.markSparkHome();
         var lost = new AtomicBoolean();
         var depth = new AtomicInteger();
         var report =
                 check(
                         "local-cluster[2,1,1024]",
-                        instance("two-phase-commit", Map.of("resourceManagers", "6")),
+                        Searches.COMMIT,
                         progress -> {
                             // The second word of a level comes while it is being expanded.
                             if (progress instanceof Progress.Snapshot now
@@ -72,10 +71,20 @@ class SparkClusterTest {
                             }
                         });
         assertTrue(lost.get());
-        assertEquals(50_816, report.census().distinct());
-        assertEquals(402_306, report.census().generated());
-        assertEquals(20, report.census().depth());
-        assertTrue(report.verdict() instanceof Verdict.Holds);
+        Searches.assertComplete(report);
+    }
+
+    @Test
+    void aResumedSearchKeepsItsPartitionsOnASmallerCluster(@TempDir Path folder) {
+        var silent = Progress.Listener.SILENT;
+        try (var cluster = Searches.connect("local[3]", Searches.COMMIT, new SparkConf())) {
+            var plan = Searches.saved(folder.toString(), Origin.ANEW).withMaxDepth(5);
+            assertEquals(5, Searches.checkCommit(cluster, plan, silent).census().depth());
+        }
+        try (var cluster = Searches.connect("local[1]", Searches.COMMIT, new SparkConf())) {
+            var plan = Searches.saved(folder.toString(), Origin.SAVED);
+            Searches.assertComplete(Searches.checkCommit(cluster, plan, silent));
+        }
     }
 
     /// Kills one of the processes that expand states.
@@ -89,21 +98,9 @@ class SparkClusterTest {
         assertTrue(worker.destroyForcibly());
     }
 
-    private static Plan plan() {
-        return Plan.DEFAULT.withSymmetry(Plan.Symmetry.OFF).withPartialOrder(Plan.PartialOrder.OFF);
-    }
-
-    private static Instance instance(String spec, Map<String, String> settings) {
-        var loaded = Loader.load(spec);
-        var all = new LinkedHashMap<String, String>();
-        loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
-        all.putAll(settings);
-        return loaded.model().within(all, Optional.empty());
-    }
-
     private static Report check(String master, Instance instance, Progress.Listener listener) {
-        try (var cluster = new SparkCluster(master, instance)) {
-            return Checker.checkOn(cluster, instance, plan(), new Control(), listener);
+        try (var cluster = Searches.connect(master, instance, new SparkConf())) {
+            return Checker.checkOn(cluster, instance, Searches.PLAN, new Control(), listener);
         }
     }
 }

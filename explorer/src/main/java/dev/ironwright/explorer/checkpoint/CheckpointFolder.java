@@ -7,6 +7,8 @@ import dev.ironwright.explorer.cluster.LevelFiles;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.store.Folders;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -15,14 +17,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /// Reads and writes a checkpoint folder, which contains the state log (`states`), the journal
@@ -37,26 +38,25 @@ public final class CheckpointFolder implements AutoCloseable {
     /// The version of the file format.
     private static final int VERSION = 1;
 
-    private static final String LOCK = "lock";
+    private static final String LOCK = CheckpointLock.FILE;
 
-    /// The content of the lock file, which identifies a checkpoint folder that has no manifest
-    /// yet.
-    private static final String OURS = "Ironwright\n";
+    private static final String MANIFEST = "manifest";
+    private static final String NEW_MANIFEST = "manifest.new";
 
     private static final int HEADER = 8 + 4 + 8 + 4 + 4;
 
     private final Path folder;
-    private final FileChannel lockFile;
-    private final FileLock lock;
-    private final FileChannel journal;
+    private final CheckpointLock lock;
+
+    /// Null on a remote file system. Only cluster searches use one, and they have no journal.
+    private final @Nullable FileChannel journalFile;
+
     private final CRC32C journalSum = new CRC32C();
 
-    private CheckpointFolder(
-            Path folder, FileChannel lockFile, FileLock lock, FileChannel journal) {
+    private CheckpointFolder(Path folder, CheckpointLock lock, @Nullable FileChannel journalFile) {
         this.folder = folder;
-        this.lockFile = lockFile;
         this.lock = lock;
-        this.journal = journal;
+        this.journalFile = journalFile;
     }
 
     /// A folder for a search that begins.
@@ -73,8 +73,10 @@ public final class CheckpointFolder implements AutoCloseable {
             Folders.create(folder);
             refuseForeign(folder);
             var opened = open(folder);
-            opened.lockFile.write(ByteBuffer.wrap(OURS.getBytes(StandardCharsets.UTF_8)), 0);
-            opened.journal.truncate(0);
+            opened.lock.sign();
+            if (opened.journalFile != null) {
+                opened.journalFile.truncate(0);
+            }
             return opened;
         } catch (IOException e) {
             throw CheckpointErrors.inaccessible("write", folder, e);
@@ -83,12 +85,10 @@ public final class CheckpointFolder implements AutoCloseable {
 
     /// Files of these names are replaced only where a search left them before its first checkpoint.
     private static void refuseForeign(Path folder) throws IOException {
-        var lock = folder.resolve(LOCK);
-        if (Files.exists(lock)
-                && Files.readString(lock, StandardCharsets.ISO_8859_1).equals(OURS)) {
+        if (CheckpointLock.isSigned(folder)) {
             return;
         }
-        for (var name : List.of(LOCK, "journal", "states", "manifest.new", "levels")) {
+        for (var name : List.of(LOCK, "journal", "states", NEW_MANIFEST, "levels")) {
             var file = folder.resolve(name);
             if (Files.exists(file) && (Files.isDirectory(file) || Files.size(file) > 0)) {
                 throw new CheckpointException(
@@ -108,7 +108,7 @@ public final class CheckpointFolder implements AutoCloseable {
         }
         try {
             open(folder).close();
-            for (var name : List.of("manifest", "manifest.new", "journal", "states", LOCK)) {
+            for (var name : List.of(MANIFEST, NEW_MANIFEST, "journal", "states", LOCK)) {
                 Files.deleteIfExists(folder.resolve(name));
             }
             LevelFiles.ofCheckpoint(folder).delete();
@@ -128,35 +128,27 @@ public final class CheckpointFolder implements AutoCloseable {
     }
 
     private static CheckpointFolder open(Path folder) throws IOException {
-        var lockFile =
-                FileChannel.open(
-                        folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        var lock = CheckpointLock.acquire(folder);
         var journal =
-                FileChannel.open(
+                Folders.channel(
                         folder.resolve("journal"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE);
-        return new CheckpointFolder(folder, lockFile, locked(lockFile, folder), journal);
+        return new CheckpointFolder(folder, lock, journal);
     }
 
-    private static FileLock locked(FileChannel file, Path folder) throws IOException {
-        try {
-            var lock = file.tryLock();
-            if (lock != null) {
-                return lock;
-            }
-        } catch (OverlappingFileLockException _) {
-            // Reported below.
-        }
-        throw new CheckpointException(
-                ("another search is using the checkpoint in %s. Stop that search, or choose"
-                                + " another folder.")
-                        .formatted(folder));
+    private FileChannel journalFile() {
+        return Objects.requireNonNull(journalFile, "a journal requires a local folder");
     }
 
+    /// Returns the current manifest. Some remote file systems replace a file by deleting it and
+    /// then renaming the new one, so a crash can leave only the latter.
     private static Path manifest(Path folder) {
-        return folder.resolve("manifest");
+        var manifest = folder.resolve(MANIFEST);
+        var fresh = folder.resolve(NEW_MANIFEST);
+        boolean remote = !folder.getFileSystem().equals(FileSystems.getDefault());
+        return remote && !Files.exists(manifest) && Files.exists(fresh) ? fresh : manifest;
     }
 
     /// The file of the log.
@@ -170,6 +162,7 @@ public final class CheckpointFolder implements AutoCloseable {
         entries.forEach(bytes::putLong);
         bytes.flip();
         journalSum.update(bytes.duplicate());
+        var journal = journalFile();
         journal.position(journal.size());
         while (bytes.hasRemaining()) {
             journal.write(bytes);
@@ -179,7 +172,7 @@ public final class CheckpointFolder implements AutoCloseable {
 
     /// The bytes of the journal.
     public long journalBytes() throws IOException {
-        return journal.size();
+        return journalFile().size();
     }
 
     /// The checksum of the journal.
@@ -199,22 +192,12 @@ public final class CheckpointFolder implements AutoCloseable {
         out.writeInt(body.size());
         out.writeInt(sum(body.toByteArray()));
         body.writeTo(out);
-        var fresh = folder.resolve("manifest.new");
-        try (var channel =
-                FileChannel.open(
-                        fresh,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
-            var bytes = ByteBuffer.wrap(file.toByteArray());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
+        var fresh = folder.resolve(NEW_MANIFEST);
+        Files.write(fresh, file.toByteArray());
+        Folders.syncFile(fresh);
         Files.move(
                 fresh,
-                manifest(folder),
+                folder.resolve(MANIFEST),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
         Folders.sync(folder);
@@ -242,8 +225,8 @@ public final class CheckpointFolder implements AutoCloseable {
                                     + " --checkpoint.")
                             .formatted(folder));
         }
-        try {
-            return Relocation.apply(read(path, Files.readAllBytes(path)), folder);
+        try (var in = Files.newInputStream(path)) {
+            return Relocation.apply(read(path, in.readAllBytes()), folder);
         } catch (IOException e) {
             throw CheckpointErrors.inaccessible("read", folder, e);
         }
@@ -276,6 +259,7 @@ public final class CheckpointFolder implements AutoCloseable {
 
     /// Reads the journal, truncating it to the length recorded in the manifest.
     public ImmutableLongArray journal(Manifest.Position position) {
+        var journal = journalFile();
         try {
             if (journal.size() < position.journalBytes()) {
                 throw CheckpointErrors.damaged(
@@ -294,6 +278,7 @@ public final class CheckpointFolder implements AutoCloseable {
     }
 
     private ImmutableLongArray words() throws IOException {
+        var journal = journalFile();
         journal.position(0);
         var words = ImmutableLongArray.builder();
         var bytes = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
@@ -310,11 +295,12 @@ public final class CheckpointFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        try (lockFile;
-                journal) {
-            lock.release();
+        try (lock) {
+            if (journalFile != null) {
+                journalFile.close();
+            }
         } catch (IOException _) {
-            // The lock is released at the latest when the process exits.
+            // A local lock ends with the process, and the next search reports a remote one.
         }
     }
 }

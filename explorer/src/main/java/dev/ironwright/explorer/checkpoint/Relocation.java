@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.checkpoint;
 
 import java.io.File;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ record Relocation(Path from, Path to) {
     /// Returns the manifest with paths that are valid for the checkpoint's current location.
     static Manifest apply(Manifest manifest, Path folder) {
         var words = manifest.request();
-        if (words.isEmpty()) {
+        if (words.isEmpty() || !folder.getFileSystem().equals(FileSystems.getDefault())) {
             return manifest;
         }
         var to = folder.toAbsolutePath().normalize();

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.cluster;
 
 import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.store.DiskException;
@@ -10,9 +11,8 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,16 +47,16 @@ record ChecksummedFile(Path folder, String name) {
         var unfinished = folder.resolve(name + "." + UUID.randomUUID());
         try {
             Folders.create(parent);
-            try (var file = new FileOutputStream(unfinished.toFile())) {
+            try (var file = Files.newOutputStream(unfinished)) {
                 var checked = new CheckedOutputStream(file, newChecksum());
                 var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER));
                 content.to(out);
                 out.flush();
                 out.writeInt((int) checked.getChecksum().getValue());
                 out.flush();
-                if (durable) {
-                    file.getFD().sync();
-                }
+            }
+            if (durable) {
+                Folders.syncFile(unfinished);
             }
             long bytes = Files.size(unfinished);
             Files.move(
@@ -73,11 +73,52 @@ record ChecksummedFile(Path folder, String name) {
         }
     }
 
-    /// Verifies the file, then opens its content.
+    /// Verifies the file, then opens its content. The stream's `available()` is zero only at the
+    /// end.
     DataInputStream open() throws IOException {
         long length = verify();
-        var content = ByteStreams.limit(Files.newInputStream(path()), length);
+        var content = new Content(Files.newInputStream(path()), length);
         return new DataInputStream(new BufferedInputStream(content, BUFFER));
+    }
+
+    /// The bytes before the checksum. A remote stream may report no available bytes before its
+    /// end, which a reader would mistake for the last state.
+    private static final class Content extends InputStream {
+
+        private final InputStream in;
+        private long remaining;
+
+        Content(InputStream in, long length) {
+            this.in = in;
+            remaining = length;
+        }
+
+        @Override
+        public int available() {
+            return Ints.saturatedCast(remaining);
+        }
+
+        @Override
+        public int read() throws IOException {
+            var one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            if (remaining == 0) {
+                return -1;
+            }
+            int count = Math.min(length, available());
+            ByteStreams.readFully(in, bytes, offset, count);
+            remaining -= count;
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
     }
 
     /// Returns the length of the content.
@@ -99,9 +140,9 @@ record ChecksummedFile(Path folder, String name) {
 
     /// Returns the stored checksum without reading the content.
     int checksum() {
-        try (var file = new RandomAccessFile(path().toFile(), "r")) {
-            file.seek(file.length() - Integer.BYTES);
-            return file.readInt();
+        try (var in = new DataInputStream(Files.newInputStream(path()))) {
+            in.skipNBytes(Files.size(path()) - Integer.BYTES);
+            return in.readInt();
         } catch (IOException e) {
             throw damaged(e);
         }

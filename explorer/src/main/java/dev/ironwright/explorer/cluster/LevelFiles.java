@@ -86,7 +86,9 @@ public record LevelFiles(Path folder) {
     public long count(int level) {
         var first = file(level, 0, "found");
         try (var files =
-                Files.newDirectoryStream(first.path().resolveSibling(""), "[0-9]*.found")) {
+                Files.newDirectoryStream(
+                        first.path().resolveSibling(""),
+                        file -> String.valueOf(file.getFileName()).matches("\\d+\\.found"))) {
             long states = 0;
             for (var file : files) {
                 states += Files.size(file) / (2 * Long.BYTES);

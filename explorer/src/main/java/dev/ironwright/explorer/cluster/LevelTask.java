@@ -1,12 +1,11 @@
 package dev.ironwright.explorer.cluster;
 
 import java.io.Serializable;
-import java.nio.file.Path;
 
 /// The job for one level of a distributed search: expand each partition, then merge the
 /// successors into the partitions of the next level.
 ///
-/// @param folder the shared folder of the level files
+/// @param folder the path or URL of the shared folder of the level files
 /// @param level the level to expand, starting at 1
 /// @param partitions the number of partitions, to which states are assigned by fingerprint
 /// @param deadlock whether to report deadlocks
@@ -28,7 +27,7 @@ public record LevelTask(
 
     /// The files of the levels.
     public LevelFiles files() {
-        return new LevelFiles(Path.of(folder));
+        return new LevelFiles(Locations.path(folder));
     }
 
     /// The partition to which a state belongs.

@@ -1,11 +1,15 @@
 package dev.ironwright.explorer.store;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
-/// Makes directory entries durable.
+/// Makes files and directory entries durable.
 public final class Folders {
 
     private Folders() {}
@@ -20,11 +24,30 @@ public final class Folders {
         }
     }
 
+    /// Opens a file channel, or returns null on a remote file system, which has only streams.
+    public static @Nullable FileChannel channel(Path file, OpenOption... options)
+            throws IOException {
+        try {
+            return FileChannel.open(file, options);
+        } catch (UnsupportedOperationException _) {
+            return null;
+        }
+    }
+
+    /// Syncs a file's content to disk. A remote file system does so when the file is closed.
+    public static void syncFile(Path file) throws IOException {
+        try (var channel = channel(file, StandardOpenOption.WRITE)) {
+            if (channel != null) {
+                channel.force(true);
+            }
+        }
+    }
+
     /// Syncs a folder's entries to disk, where the platform supports it.
     public static void sync(Path folder) {
         try (var channel = FileChannel.open(folder)) {
             channel.force(true);
-        } catch (IOException _) {
+        } catch (IOException | UnsupportedOperationException _) {
             // Windows and some network file systems cannot sync a directory.
         }
     }

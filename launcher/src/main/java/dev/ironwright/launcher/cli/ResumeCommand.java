@@ -2,6 +2,8 @@ package dev.ironwright.launcher.cli;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.explorer.cluster.ClusterProvider;
+import dev.ironwright.explorer.cluster.Locations;
 import dev.ironwright.launcher.cli.check.CheckArguments;
 import dev.ironwright.launcher.cli.check.CheckCommand;
 import dev.ironwright.launcher.cli.check.CheckpointArguments;
@@ -17,7 +19,6 @@ import dev.ironwright.protocols.loader.Library;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-import java.nio.file.Path;
 import java.util.List;
 
 /// The `resume` command, which continues a check from its checkpoint. If the protocol has
@@ -59,14 +60,18 @@ final class ResumeCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions given, Console console) {
-        var folder = Path.of(given.parameter(0).orElseThrow());
+        var location = given.parameter(0).orElseThrow();
+        if (Locations.isUrl(location) && ClusterProvider.find().isEmpty()) {
+            return new ClusterProcess(console).run("resume", given);
+        }
+        var folder = Locations.path(location);
         var saved = CheckpointFolder.read(folder);
         var type = saved.subject().getOrDefault("model", "");
         var words = CheckpointArguments.words(saved.request(), type, given.options());
         var line = new CommandLine(Commands.described("check")).setOverwrittenOptionsAllowed(true);
         var asked = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
         if (ClusterProcess.isNeeded(asked)) {
-            return new ClusterProcess(console).run("resume", given);
+            return new ClusterProcess(console).run("resume", given, asked);
         }
         var request = CheckArguments.of(asked);
         var goingOn = request.resuming(folder, words, asked);

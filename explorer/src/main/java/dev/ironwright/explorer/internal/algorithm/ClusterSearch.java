@@ -1,5 +1,8 @@
 package dev.ironwright.explorer.internal.algorithm;
 
+import com.google.common.base.Preconditions;
+import com.google.common.util.concurrent.Uninterruptibles;
+
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Footprint;
@@ -78,7 +81,6 @@ final class ClusterSearch implements SearchAlgorithm {
         this.cluster = cluster;
         member = new ClusterMember(tables, context.monitor());
         store = new LevelStore(context.plan(), tables, member.coding());
-        partitions = cluster.partitions();
         limits = new SearchLimits(context, () -> distinct, () -> 0);
         findings = context.newFindings();
         totals = new ClusterTotals(tables, context.monitor());
@@ -89,6 +91,7 @@ final class ClusterSearch implements SearchAlgorithm {
     public Exploration run() {
         try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), () -> {})) {
             context.listener().on(new Progress.Began(Progress.Phase.INITIAL_STATES));
+            awaitWorkers();
             pool.call(this::enter, this::tick);
             context.listener().on(new Progress.Began(Progress.Phase.SEARCH));
             while (queued > 0) {
@@ -122,6 +125,16 @@ final class ClusterSearch implements SearchAlgorithm {
         return new Exploration(tables, context.monitor(), ending, totals, extent);
     }
 
+    private void awaitWorkers() {
+        while (!cluster.isReady()) {
+            tick();
+            if (limits.reached().isPresent()) {
+                throw new LimitReachedException();
+            }
+            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(TICK_MILLIS));
+        }
+    }
+
     private LevelTask task(int level) {
         long open = 0;
         for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
@@ -140,9 +153,7 @@ final class ClusterSearch implements SearchAlgorithm {
     /// Adds the initial states and any checkpointed levels.
     private int enter() {
         initial.addAll(tables.initial(() -> limits.reached().isEmpty()));
-        if (store.saved() > 0) {
-            partitions = store.read(1).partitions();
-        }
+        partitions = store.saved() > 0 ? store.read(1).partitions() : cluster.partitions();
         var before = task(0);
         var unpublished = new HashMap<Long, Object>();
         var outbox = member.outbox(before, unpublished);
@@ -208,6 +219,11 @@ final class ClusterSearch implements SearchAlgorithm {
         if (merged.isEmpty()) {
             return false;
         }
+        Preconditions.checkState(
+                merged.get().size() == partitions,
+                "the cluster returned %s of %s partitions",
+                merged.get().size(),
+                partitions);
         var next = new FinishedLevel(partitions, nanos(), merged.get());
         var unpublished = new HashMap<Long, Object>();
         for (var each : next.expanded()) {

@@ -9,6 +9,8 @@ import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.cluster.ClusterOptions;
+import dev.ironwright.explorer.cluster.Locations;
 import dev.ironwright.protocols.loader.Variant;
 
 import java.util.List;
@@ -29,11 +31,17 @@ public final class SearchOptions {
     /// The option that names a cluster to search on.
     public static final String CLUSTER = "--cluster";
 
+    /// The option that overrides the number of partitions of a cluster search.
+    public static final String PARTITIONS = "--partitions";
+
     /// The option that disables every cache, shortcut and reduction.
     public static final String NO_OPTIMIZATIONS = "--no-optimizations";
 
     /// More threads than that only wait for each other.
     private static final int MOST_WORKERS = 1024;
+
+    /// Each partition has three files per level, and sends a block to every other one.
+    private static final int MOST_PARTITIONS = 10_000;
 
     private static final List<String> ON_OFF = List.of("on", "off");
     private static final List<String> AUTO_ON_OFF = List.of("auto", "on", "off");
@@ -58,7 +66,8 @@ public final class SearchOptions {
                     "--keep-going",
                     "--coverage",
                     CHECKPOINT,
-                    CLUSTER);
+                    CLUSTER,
+                    PARTITIONS);
 
     /// What an option says that is not given; a command leaves it out.
     private static final ImmutableMap<String, String> USUAL =
@@ -149,7 +158,7 @@ public final class SearchOptions {
             requirePlain("--exact", plan);
             plan = unreduced(plan.withStorage(exact(plan.storage())));
         }
-        if (has(CLUSTER)) {
+        if (cluster().isPresent()) {
             plan = onCluster(plan);
         }
         plan = has("--keep-going") ? keepingGoing(plan) : plan;
@@ -169,6 +178,30 @@ public final class SearchOptions {
         return free && variant.filter(Variant::symbolic).isPresent()
                 ? withoutSymmetry(plan).withOrder(Order.SYMBOLIC)
                 : plan;
+    }
+
+    /// Returns the cluster to search on, if any.
+    ///
+    /// @throws OptionException if an option that requires a cluster is given without one
+    public Optional<ClusterOptions> cluster() {
+        if (!has(CLUSTER) && has(PARTITIONS)) {
+            throw OptionException.conflict(
+                    PARTITIONS,
+                    "requires a cluster",
+                    PARTITIONS + " requires " + CLUSTER,
+                    "Add --cluster MASTER, or remove --partitions.");
+        }
+        if (!has(CLUSTER) && text(CHECKPOINT).filter(Locations::isUrl).isPresent()) {
+            throw OptionException.conflict(
+                    CHECKPOINT,
+                    "must be a local folder",
+                    "only a cluster search can save its checkpoint at a URL: "
+                            + values.get(CHECKPOINT),
+                    "Specify a local folder, or add --cluster MASTER.");
+        }
+        var partitions =
+                count(PARTITIONS, MOST_PARTITIONS).stream().mapToInt(Math::toIntExact).findAny();
+        return text(CLUSTER).map(master -> new ClusterOptions(master, partitions));
     }
 
     private Plan unoptimized(Plan plan) {

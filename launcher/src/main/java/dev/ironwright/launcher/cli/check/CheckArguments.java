@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli.check;
 import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
+import dev.ironwright.explorer.cluster.Locations;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
@@ -87,7 +88,7 @@ public record CheckArguments(
                 .map(folder ->
                         keeping(
                                 new Checkpoints(
-                                        Path.of(folder),
+                                        Locations.path(folder),
                                         every(options),
                                         Checkpoints.Origin.ANEW,
                                         CheckpointArguments.words(options))))
@@ -110,9 +111,12 @@ public record CheckArguments(
                 .filter(folder -> !Files.exists(folder.resolve("manifest")))
                 .ifPresent(folder ->
                         console.note(
-                                "The search cannot be resumed, because its checkpoint"
-                                        + " folder was deleted: "
-                                        + folder));
+                                Files.exists(folder.resolve("lock"))
+                                        ? "The search cannot be resumed, because it stopped before"
+                                                + " its first checkpoint."
+                                        : "The search cannot be resumed, because its checkpoint"
+                                                + " folder was deleted: "
+                                                + folder));
     }
 
     private static Duration every(ParsedOptions options) {

@@ -5,7 +5,6 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Words;
@@ -86,10 +85,8 @@ public final class CheckCommand implements Command {
                                 "--keep-going", "reports a counterexample to every violated claim"),
                         Options.flag(
                                 "--coverage", "prints which actions and claims were exercised"),
-                        Options.value(
-                                "--cluster",
-                                "MASTER",
-                                "searches on Apache Spark: local[2], spark://HOST:7077"));
+                        Options.cluster(),
+                        Options.partitions());
         return Options.spec(
                         SUMMARY,
                         Options.withStorage(options),
@@ -162,7 +159,7 @@ public final class CheckCommand implements Command {
         var instance = run.ready.instance();
         var from = StartState.of(run.given).map(it -> it.execution(instance));
         var plan = run.request.within(run.patience.left()).plan();
-        var master = run.given.text(SearchOptions.CLUSTER);
+        var master = run.given.search().cluster();
         var temporal = ModelWords.temporal(instance.model());
         if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
             var option = from.isPresent() ? "--from" : "--cluster";

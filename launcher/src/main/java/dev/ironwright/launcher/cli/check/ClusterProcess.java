@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Runs a `--cluster` command in a child JVM that has Apache Spark on its class path. The
@@ -71,8 +72,15 @@ public final class ClusterProcess {
         }
     }
 
-    /// Runs the command there, and ends as it does.
+    /// Runs the command in the child JVM, and returns its exit code.
     public ExitCode run(String command, ParsedOptions given) {
+        return run(command, given, given);
+    }
+
+    /// Runs a command that resumes a search in the child JVM.
+    ///
+    /// @param effective the given options and those that a checkpoint has saved
+    public ExitCode run(String command, ParsedOptions given, ParsedOptions effective) {
         var root = checkout();
         if (!Files.exists(root.resolve(MODULE).resolve("pom.xml"))) {
             throw Failure.refused(
@@ -82,7 +90,7 @@ public final class ClusterProcess {
         }
         try {
             build(root);
-            return start(root, command, given);
+            return start(root, command, given, effective);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -115,7 +123,8 @@ public final class ClusterProcess {
         var log = target.resolve("build.log");
         var maven =
                 new ProcessBuilder(
-                                File.separatorChar == '/' ? "./mvnw" : "mvnw.cmd",
+                                root.resolve(File.separatorChar == '/' ? "mvnw" : "mvnw.cmd")
+                                        .toString(),
                                 "-B",
                                 "-ntp",
                                 "-Pstart,cluster",
@@ -139,21 +148,31 @@ public final class ClusterProcess {
         return given.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
     }
 
-    private ExitCode start(Path root, String command, ParsedOptions given)
+    /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
+    static List<String> classPath(Path spark, Map<String, String> environment) {
+        // A Windows path cannot contain the wildcard.
+        var jars = spark.resolve("jars") + spark.getFileSystem().getSeparator() + "*";
+        return Stream.concat(
+                        Stream.of(spark.resolve(JAR).toString(), jars),
+                        Stream.ofNullable(environment.get("HADOOP_CONF_DIR")))
+                .toList();
+    }
+
+    private ExitCode start(Path root, String command, ParsedOptions given, ParsedOptions effective)
             throws IOException, InterruptedException {
         var spark = root.resolve(MODULE).resolve("target/spark");
-        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(given)));
+        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(effective)));
         OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
         options.add("--sun-misc-unsafe-memory-access=allow");
         options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
         options.add("-D" + Interruption.FROM_PARENT + "=true");
-        var classPath = List.of(spark.resolve(JAR).toString(), spark.resolve("jars/*").toString());
+        var classPath = classPath(spark, System.getenv());
         var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
         var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(words).inheritIO();
         process.environment().putIfAbsent("SPARK_HOME", spark.toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
-        if (given.text(SearchOptions.CLUSTER).orElse("local").startsWith("local")) {
+        if (effective.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
             process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
         }
         var running = process.start();

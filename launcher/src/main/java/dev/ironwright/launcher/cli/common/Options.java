@@ -131,6 +131,15 @@ public final class Options {
         return Stream.concat(options.stream(), storage.stream()).toList();
     }
 
+    public static OptionSpec cluster() {
+        return value(
+                "--cluster", "MASTER", "searches on Apache Spark: local[2], spark://HOST:7077");
+    }
+
+    public static OptionSpec partitions() {
+        return value("--partitions", "N", "partitions of a cluster search (default: two per core)");
+    }
+
     public static OptionSpec every() {
         return value("--every", "TIME", "interval between checkpoints (default: 5m)");
     }

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.cluster.ClusterOptions;
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.liveness.Liveness;
@@ -16,9 +17,9 @@ import java.util.Optional;
 /// `liveness` command makes the same request with only the liveness claims selected.
 ///
 /// @param after a trace whose last state replaces the initial states; excludes liveness claims
-/// @param cluster the Spark master on which to search; excludes liveness claims
+/// @param cluster the Spark cluster on which to search; excludes liveness claims
 public record ModelCheck(
-        Instance instance, Plan plan, Optional<Trace> after, Optional<String> cluster) {
+        Instance instance, Plan plan, Optional<Trace> after, Optional<ClusterOptions> cluster) {
 
     public ModelCheck(Instance instance, Plan plan) {
         this(instance, plan, Optional.empty(), Optional.empty());
@@ -39,10 +40,10 @@ public record ModelCheck(
             return Liveness.check(instance, plan, control, listener);
         }
         try (var spark = ClusterProvider.find().orElseThrow().connect(cluster.get(), instance)) {
-            var report =
-                    Checker.checkOn(
-                            spark, instance, plan.withWorkers(spark.workers()), control, listener);
-            return LivenessReport.of(report, after, control);
+            var report = Checker.checkOn(spark, instance, plan, control, listener);
+            // The cluster's size is known only after its executors have registered.
+            var sized = report.withPlan(report.plan().withWorkers(spark.workers()));
+            return LivenessReport.of(sized, after, control);
         }
     }
 }

@@ -1,0 +1,50 @@
+package dev.ironwright.cluster;
+
+import org.apache.spark.Partition;
+import org.apache.spark.TaskContext;
+import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.rdd.RDD;
+
+import scala.collection.Iterator;
+import scala.collection.immutable.Seq;
+import scala.jdk.javaapi.CollectionConverters;
+
+/// An RDD with the content of its parent, whose tasks prefer the executors of a [Placement].
+///
+/// Spark reads the preferences whenever it submits a stage, so a retried stage does not wait for
+/// a lost executor.
+final class PlacedRdd<T> extends RDD<T> {
+
+    private static final long serialVersionUID = 1;
+
+    private final RDD<T> parent;
+
+    /// Used only on the driver.
+    private final transient Placement placement;
+
+    private PlacedRdd(JavaRDD<T> parent, Placement placement) {
+        super(parent.rdd(), parent.classTag());
+        this.parent = parent.rdd();
+        this.placement = placement;
+    }
+
+    static <T> JavaRDD<T> of(JavaRDD<T> parent, Placement placement) {
+        return new PlacedRdd<>(parent, placement).toJavaRDD();
+    }
+
+    @Override
+    public Partition[] getPartitions() {
+        return parent.partitions();
+    }
+
+    @Override
+    public Iterator<T> compute(Partition partition, TaskContext context) {
+        return parent.iterator(partition, context);
+    }
+
+    @Override
+    public Seq<String> getPreferredLocations(Partition partition) {
+        var locations = placement.owner(partition.index()).map(Executor::location);
+        return CollectionConverters.asScala(locations.stream().toList()).toList();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.ironwright.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+class PlacementTest {
+
+    private static final Executor SMALL = new Executor("0", "a", 1);
+    private static final Executor LARGE = new Executor("1", "b", 3);
+    private static final Executor LATE = new Executor("2", "b", 4);
+
+    private final List<Executor> live = new ArrayList<>(List.of(SMALL, LARGE));
+    private final Placement placement = new Placement(8, () -> List.copyOf(live));
+
+    private List<Executor> owners() {
+        return IntStream.range(0, 8).mapToObj(it -> placement.owner(it).orElseThrow()).toList();
+    }
+
+    private List<Integer> loads() {
+        return live.stream().map(executor -> Collections.frequency(owners(), executor)).toList();
+    }
+
+    private long changedSince(List<Executor> before) {
+        return IntStream.range(0, 8).filter(it -> !owners().get(it).equals(before.get(it))).count();
+    }
+
+    @Test
+    void loadIsProportionalToCores() {
+        assertEquals(List.of(2, 6), loads());
+    }
+
+    @Test
+    void onlyTheShareOfAnExecutorThatJoinsOrLeavesMoves() {
+        var before = owners();
+        live.add(LATE);
+        assertEquals(List.of(1, 3, 4), loads());
+        assertEquals(4, changedSince(before));
+        before = owners();
+        live.remove(SMALL);
+        assertFalse(owners().contains(SMALL));
+        assertEquals(1, changedSince(before));
+        live.clear();
+        assertEquals(Optional.empty(), placement.owner(0));
+    }
+
+    @Test
+    void aPartitionStaysWhereSparkMovedIt() {
+        int partition = owners().indexOf(SMALL);
+        placement.mergedOn(partition, SMALL.id());
+        placement.mergedOn(partition, LARGE.id());
+        assertEquals(LARGE, owners().get(partition));
+        assertEquals(1, placement.moves());
+    }
+}

@@ -1,0 +1,9 @@
+package dev.ironwright.explorer.cluster;
+
+import java.util.OptionalInt;
+
+/// Specifies the cluster of a distributed search.
+///
+/// @param master the cluster's address
+/// @param partitions the number of hash partitions; empty to derive it from the cluster's size
+public record ClusterOptions(String master, OptionalInt partitions) {}
