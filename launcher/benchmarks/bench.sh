@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN and with the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--spark]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
@@ -9,6 +9,7 @@
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
+# --spark       instead: Spark against a local search, with a projection; 3 minutes
 # --start       instead: start-up time of the window and of "list", median of ten; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
 # --allocation  instead: JMH on the hot loop with the allocation profiler
@@ -17,7 +18,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start='' spark=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -30,10 +31,11 @@ while [ $# -gt 0 ]; do
   --tuples) tuples=yes ;;
   --servers) servers=yes ;;
   --stores) stores=yes ;;
+  --spark) spark=yes ;;
   --start) start=yes ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,14s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,14s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,15s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,15s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -126,6 +128,18 @@ if [ -n "$servers" ]; then
   } >"$work/report"
   cat "$work/report" "$work/json"
   [ -z "$write" ] || put servers <"$work/report"
+  exit
+fi
+
+if [ -n "$spark" ]; then
+  {
+    "$here/spark.sh"
+    echo
+    echo "One run each, including start-up. Measured with \`./ironwright bench --spark\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put spark <"$work/report"
   exit
 fi
 
