@@ -11,7 +11,7 @@ import dev.ironwright.invariants.report.diagram.Execution;
 import dev.ironwright.invariants.report.diagram.Export;
 import dev.ironwright.invariants.report.diagram.FileFormats;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ExplorationNode;
@@ -217,7 +217,7 @@ public final class TraceFiles {
     }
 
     private DisplayedTrace replayed(Path file) throws IOException {
-        var stored = ItfFile.read(TextFile.read(file));
+        var stored = ItfFile.read(InputFile.TRACE.read(file));
         var spec =
                 stored.model()
                         .map(name -> ModelPlace.beside(file, name))

@@ -18,7 +18,7 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ProtocolClass;
-import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
@@ -84,7 +84,7 @@ public final class ProtocolCheck {
     /// Asserts that the steps of a `.scenario` file can be replayed and that its assertions
     /// hold.
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
-        var scenario = Scenario.parse(file.toString(), TextFile.read(file));
+        var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
         var model = ProtocolClass.configured(of(protocol).load(), protocol);
         var replayed = new Replay(scenario.instance(model, Map.of())).follow(scenario);
         if (!replayed.passed()) {

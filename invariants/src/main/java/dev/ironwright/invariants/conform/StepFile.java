@@ -2,7 +2,8 @@ package dev.ironwright.invariants.conform;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+
+import dev.ironwright.invariants.internal.input.InputText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ import java.nio.file.Path;
 final class StepFile implements Closeable {
 
     private static final int AT_ONCE = 1 << 16;
+
+    /// A log may have any length, but each line is parsed in memory.
+    private static final int MAX_LINE_MIB = 128;
 
     private final Path path;
     private final boolean growing;
@@ -70,7 +74,7 @@ final class StepFile implements Closeable {
                 damage =
                         place()
                                 + ": malformed log entry; expected a JSON object, but found "
-                                + text;
+                                + InputText.excerpt(text);
                 if (!isTruncated(text)) {
                     throw new UnreadableLogException(damage);
                 }
@@ -104,9 +108,11 @@ final class StepFile implements Closeable {
         return true;
     }
 
-    private static @Nullable JsonObject parse(String text) {
+    private @Nullable JsonObject parse(String text) {
         try {
-            return JsonParser.parseString(text).getAsJsonObject();
+            return InputText.json(text).getAsJsonObject();
+        } catch (InputText.TooDeepException e) {
+            throw new UnreadableLogException(place() + ": " + e.getMessage());
         } catch (JsonParseException | IllegalStateException _) {
             return null;
         }
@@ -116,13 +122,13 @@ final class StepFile implements Closeable {
         while (true) {
             for (int at = from; at < to; at++) {
                 if (bytes[at] == '\n') {
-                    begun.write(bytes, from, at - from);
+                    append(at);
                     from = at + 1;
                     terminated = true;
                     return whole();
                 }
             }
-            begun.write(bytes, from, to - from);
+            append(to);
             from = 0;
             to = Math.max(0, in.read(bytes));
             if (to == 0) {
@@ -130,6 +136,15 @@ final class StepFile implements Closeable {
                 return growing || begun.size() == 0 ? null : whole();
             }
         }
+    }
+
+    private void append(int end) {
+        if (begun.size() + end - from > MAX_LINE_MIB << 20) {
+            throw new UnreadableLogException(
+                    "%s:%d: the line exceeds the limit of %d MiB; check that the file is a step log"
+                            .formatted(path, number + 1, MAX_LINE_MIB));
+        }
+        begun.write(bytes, from, end - from);
     }
 
     private String whole() {

@@ -1,12 +1,17 @@
 package dev.ironwright.invariants.scenario;
 
+import dev.ironwright.invariants.internal.input.InputText;
+
 import java.util.regex.Pattern;
 
 /// A tokenizer for one line of a scenario file.
 final class Cursor {
 
     private static final Pattern SPACE = Pattern.compile("\\s*");
-    private static final Pattern WORD = Pattern.compile("(?:[\\p{L}\\p{N}_.+#]|-(?!>))+");
+
+    /// Possessive, so that a long word does not overflow the stack.
+    private static final Pattern WORD = Pattern.compile("(?:[\\p{L}\\p{N}_.+#]++|-(?!>))++");
+
     private static final Pattern INDEX = Pattern.compile("\\[[^\\]]*\\]");
 
     private final String file;
@@ -57,7 +62,7 @@ final class Cursor {
         int end = at + word.length();
         boolean whole =
                 text.startsWith(word, at)
-                        && (end == text.length() || !WORD.matcher(text.substring(end)).lookingAt());
+                        && !WORD.matcher(text).region(end, text.length()).lookingAt();
         at = whole ? end : at;
         return whole;
     }
@@ -136,7 +141,7 @@ final class Cursor {
 
     private String found() {
         var rest = text.substring(at).strip();
-        return rest.isEmpty() ? "the end of the line" : rest;
+        return rest.isEmpty() ? "the end of the line" : InputText.excerpt(rest);
     }
 
     ScenarioException wrong(String rule) {

@@ -53,7 +53,7 @@ final class ScenarioReader {
         return new Scenario(
                 file,
                 title.get(),
-                told.substring(title.get().length()).strip(),
+                told.substring(title.get().strip().length()).strip(),
                 model,
                 settings,
                 network,
@@ -127,8 +127,8 @@ final class ScenarioReader {
         int number = at + 1;
         var text = new StringBuilder(lines.get(at++));
         if (text.toString().startsWith("note:")) {
-            while (noteGoesOn()) {
-                text.append('\n').append(lines.get(at++).strip());
+            for (int end = endOfNote(); at < end; at++) {
+                text.append('\n').append(lines.get(at).strip());
             }
         }
         if (text.toString().startsWith("set:") || text.toString().startsWith("network:")) {
@@ -139,13 +139,17 @@ final class ScenarioReader {
         body.add(LineReader.read(file, number, text.toString()));
     }
 
-    /// It does with lines that are indented; there may be empty ones before them.
-    private boolean noteGoesOn() {
-        int next = at;
-        while (next < lines.size() && lines.get(next).isBlank()) {
-            next++;
+    /// Returns the index after a note's last indented line. Blank lines may separate such lines.
+    private int endOfNote() {
+        int end = at;
+        for (int next = at; next < lines.size(); next++) {
+            if (lines.get(next).startsWith(" ")) {
+                end = next + 1;
+            } else if (!lines.get(next).isBlank()) {
+                break;
+            }
         }
-        return next < lines.size() && lines.get(next).startsWith(" ");
+        return end;
     }
 
     private void dropTrailingBlanks() {

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.scenario;
 
+import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.invariants.scenario.ValuePattern.Entry;
 import dev.ironwright.invariants.scenario.ValuePattern.Field;
 
@@ -12,12 +13,25 @@ final class ValuePatternReader {
 
     private final Cursor cursor;
 
+    /// The number of values that enclose the next one.
+    private int depth;
+
     ValuePatternReader(Cursor cursor) {
         this.cursor = cursor;
     }
 
-    /// What a value should look like.
+    /// Parses the next pattern.
     ValuePattern wanted() {
+        if (depth > InputText.MAX_DEPTH) {
+            throw cursor.wrong(InputText.TOO_DEEP + "; check the brackets, or omit inner fields");
+        }
+        depth++;
+        var pattern = pattern();
+        depth--;
+        return pattern;
+    }
+
+    private ValuePattern pattern() {
         if (cursor.take("[")) {
             return new ValuePattern.Sequence(elements("]"));
         }

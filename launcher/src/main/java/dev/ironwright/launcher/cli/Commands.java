@@ -112,7 +112,10 @@ public final class Commands {
     }
 
     private ExitCode report(Throwable thrown, List<String> words) {
-        var failure = Failure.of(thrown);
+        var failure =
+                thrown instanceof OutOfMemoryError error
+                        ? Failure.outOfMemory(error, hasMemoryOption(words))
+                        : Failure.of(thrown);
         var rawArguments = new RawArguments(words);
         new FailureReport(failure).tell(rawArguments.format(), rawArguments.model(), console);
         var debugs = words.contains("--debug") || console.around().debugs();
@@ -120,6 +123,12 @@ public final class Commands {
             thrown.printStackTrace(console.err());
         }
         return failure.exit();
+    }
+
+    private static boolean hasMemoryOption(List<String> words) {
+        return !words.isEmpty()
+                && ALL.containsKey(words.getFirst())
+                && described(words.getFirst()).findOption("--memory") != null;
     }
 
     private ExitCode dispatch(List<String> words) throws IOException {

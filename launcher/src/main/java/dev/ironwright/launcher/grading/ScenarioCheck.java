@@ -11,8 +11,8 @@ import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 import dev.ironwright.protocols.model.MistakeException;
 
 import java.io.IOException;
@@ -199,7 +199,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
 
     private static Scenario course(Path path) {
         try {
-            return Scenario.parse(path.toString(), TextFile.read(path));
+            return Scenario.parse(path.toString(), InputFile.SCENARIO.read(path));
         } catch (IOException | ScenarioException e) {
             throw new LabException("the questions cannot be read: " + e.getMessage());
         }

@@ -3,8 +3,8 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 
+import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
 import dev.ironwright.invariants.reduction.IoEvent.Parcel;
@@ -36,8 +36,7 @@ public final class EventLogJson {
     /// True of a text that begins as a log does, and not as a trace.
     public static boolean looksLikeOne(String text) {
         try {
-            return JsonParser.parseString(text.lines().findFirst().orElse(""))
-                            instanceof JsonObject first
+            return InputText.json(text.lines().findFirst().orElse("")) instanceof JsonObject first
                     && first.has("kind");
         } catch (JsonParseException _) {
             return false;
@@ -54,14 +53,15 @@ public final class EventLogJson {
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).isBlank()) {
                 try {
-                    var json = JsonParser.parseString(lines.get(i)).getAsJsonObject();
+                    var json = InputText.json(lines.get(i)).getAsJsonObject();
                     if (text(json, "kind").equals("initially")) {
                         initially.add(parcel(json, "", ""));
                     } else {
                         events.add(event(json));
                     }
                 } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
-                    throw new UnreadableException(i + 1, String.valueOf(e.getMessage()));
+                    throw new UnreadableException(
+                            i + 1, InputText.excerpt(String.valueOf(e.getMessage())));
                 }
             }
         }

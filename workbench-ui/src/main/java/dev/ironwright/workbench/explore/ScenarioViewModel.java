@@ -9,8 +9,8 @@ import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.steps.Interventions;
 import dev.ironwright.workbench.files.Outputs;
@@ -210,7 +210,7 @@ public final class ScenarioViewModel {
     public void open(Path file) {
         var folder = file.toAbsolutePath().resolveSibling("");
         open(() -> {
-            var scenario = Scenario.parse(file.toString(), TextFile.read(file));
+            var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
             var model = ModelPlace.in(folder, scenario.model()).orElse(scenario.model());
             return open(scenario, model, file.toString());
         });

@@ -6,9 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.invariants.report.Event;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.Snapshot;
@@ -119,9 +119,11 @@ public record ItfFile(
 
     private static JsonObject parse(String text) {
         try {
-            if (JsonParser.parseString(text) instanceof JsonObject object) {
+            if (InputText.json(text) instanceof JsonObject object) {
                 return object;
             }
+        } catch (InputText.TooDeepException e) {
+            throw new ItfException("the trace cannot be read: " + e.getMessage(), e);
         } catch (JsonParseException e) {
             throw new ItfException(
                     "the trace is not valid JSON: " + Throwables.getRootCause(e).getMessage(), e);
@@ -166,8 +168,7 @@ public record ItfFile(
         for (var each : ItfValues.array(required(object(json), "#map"))) {
             var entry = ItfValues.array(each);
             if (entry.size() != 2) {
-                throw new ItfException(
-                        "expected a [name, state] pair for a host, but found " + entry);
+                throw ItfValues.unexpected("a [name, state] pair for a host", entry);
             }
             hosts.put(ItfValues.text(entry.get(0)), ItfValues.tree(entry.get(1)));
         }
@@ -185,7 +186,7 @@ public record ItfFile(
         if (meta.get("packet") instanceof JsonObject packet) {
             var position = meta.get("position") instanceof JsonPrimitive number ? number : null;
             return new Event.Dropped(
-                    ItfValues.tree(packet), position == null ? 0 : position.getAsInt());
+                    ItfValues.tree(packet), position == null ? 0 : position(position));
         }
         return string(meta, "action")
                 .<Event>map(action ->
@@ -196,6 +197,14 @@ public record ItfFile(
                                 present(meta.get("received")).map(ItfValues::tree),
                                 sent(meta.get("sent"))))
                 .orElseGet(Event.Untold::new);
+    }
+
+    private static int position(JsonPrimitive json) {
+        try {
+            return json.getAsInt();
+        } catch (NumberFormatException _) {
+            throw ItfValues.unexpected("a queue position", json);
+        }
     }
 
     private static Map<String, Tree> parameters(@Nullable JsonElement json) {
@@ -242,7 +251,7 @@ public record ItfFile(
         if (found == null) {
             throw new ItfException(
                     "not an Ironwright trace: expected the key \"%s\", but found only %s"
-                            .formatted(name, json.keySet()));
+                            .formatted(name, InputText.excerpt(json.keySet())));
         }
         return found;
     }
@@ -251,6 +260,6 @@ public record ItfFile(
         if (json instanceof JsonObject object) {
             return object;
         }
-        throw new ItfException("expected a JSON object in the trace, but found " + json);
+        throw ItfValues.unexpected("a JSON object", json);
     }
 }

@@ -6,6 +6,7 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.Trees;
 
@@ -73,7 +74,7 @@ public final class ItfValues {
             case JsonObject object -> object(object);
             case JsonNull _ ->
                     throw new ItfException("expected a value in the trace, but found null");
-            default -> throw new ItfException("expected a value in the trace, but found " + json);
+            default -> throw unexpected("a value", json);
         };
     }
 
@@ -121,7 +122,9 @@ public final class ItfValues {
         for (var each : array) {
             var pair = array(each);
             if (pair.size() != 2) {
-                throw new ItfException("expected a [key, value] pair in a #map, but found " + pair);
+                throw new ItfException(
+                        "expected a [key, value] pair in a #map, but found "
+                                + InputText.excerpt(pair));
             }
             entries.add(new Tree.Entry(tree(pair.get(0)), tree(pair.get(1))));
         }
@@ -132,8 +135,14 @@ public final class ItfValues {
         try {
             return new Tree.Whole(new BigInteger(text));
         } catch (NumberFormatException _) {
-            throw new ItfException("expected an integer in the trace, but found " + text);
+            throw unexpected("an integer", text);
         }
+    }
+
+    static ItfException unexpected(String expected, Object found) {
+        return new ItfException(
+                "expected %s in the trace, but found %s"
+                        .formatted(expected, InputText.excerpt(found)));
     }
 
     private static boolean isText(JsonElement json) {
@@ -144,13 +153,13 @@ public final class ItfValues {
         if (json instanceof JsonPrimitive primitive) {
             return primitive.getAsString();
         }
-        throw new ItfException("expected a string in the trace, but found " + json);
+        throw unexpected("a string", json);
     }
 
     static JsonArray array(JsonElement json) {
         if (json instanceof JsonArray array) {
             return array;
         }
-        throw new ItfException("expected an array in the trace, but found " + json);
+        throw unexpected("an array", json);
     }
 }

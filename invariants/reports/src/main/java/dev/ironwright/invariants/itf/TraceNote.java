@@ -61,6 +61,7 @@ public record TraceNote(int state, String text) {
                 if (entry instanceof JsonObject note
                         && note.get("state") instanceof JsonPrimitive state
                         && state.isNumber()
+                        && state.getAsString().matches("\\d{1,9}")
                         && note.get("text") instanceof JsonPrimitive text) {
                     notes.add(new TraceNote(state.getAsInt(), text.getAsString()));
                 }

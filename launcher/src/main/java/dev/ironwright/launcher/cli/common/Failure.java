@@ -131,11 +131,7 @@ public final class Failure extends RuntimeException {
                     refused(message);
             case DamageException _, DiskException _ -> system(message, thrown);
             case IOException _, UncheckedIOException _ -> system("I/O error: " + message, thrown);
-            case OutOfMemoryError _ ->
-                    system(
-                            "out of memory (heap: %d MiB). Increase --memory, or use smaller bounds."
-                                    .formatted(Runtime.getRuntime().maxMemory() >> 20),
-                            thrown);
+            case OutOfMemoryError error -> outOfMemory(error, false);
             default ->
                     system(
                             "internal error in Ironwright (%s: %s)."
@@ -144,6 +140,19 @@ public final class Failure extends RuntimeException {
                                     + " output.",
                             thrown);
         };
+    }
+
+    /// Reports an exhausted heap, with a remedy that the failed command supports.
+    ///
+    /// @param hasOption whether the command that failed accepts `--memory`
+    public static Failure outOfMemory(OutOfMemoryError error, boolean hasOption) {
+        long heap = Runtime.getRuntime().maxMemory() >> 20;
+        var remedy =
+                hasOption
+                        ? "Increase --memory, or use smaller bounds."
+                        : "Set IRONWRIGHT_JAVA_OPTS=-Xmx%dm, or use a smaller input."
+                                .formatted(4 * heap);
+        return system("out of memory (heap: %d MiB). %s".formatted(heap, remedy), error);
     }
 
     public static Failure system(String message, Throwable cause) {

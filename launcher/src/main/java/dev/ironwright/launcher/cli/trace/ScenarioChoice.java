@@ -10,8 +10,8 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.UndecodableException;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,8 +81,8 @@ public record ScenarioChoice(Scenario scenario, String model) {
 
     private static String read(Path path) throws IOException {
         try {
-            return TextFile.read(path);
-        } catch (UndecodableException e) {
+            return InputFile.SCENARIO.read(path);
+        } catch (UndecodableException | InputFile.TooLargeException e) {
             throw Failure.refused(
                     "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }

@@ -17,7 +17,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
 import dev.ironwright.protocols.loader.ModelPlace;
-import dev.ironwright.protocols.loader.TextFile;
+import dev.ironwright.protocols.loader.internal.source.InputFile;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -87,7 +87,7 @@ public final class TraceCommand implements Command {
     /// The text of a stored trace or log.
     static String read(String path) {
         try {
-            return TextFile.read(Path.of(path));
+            return InputFile.TRACE.read(Path.of(path));
         } catch (NoSuchFileException _) {
             throw Failure.refused(
                     "no such file: " + path,

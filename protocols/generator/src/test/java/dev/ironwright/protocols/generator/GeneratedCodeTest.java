@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 
 /// Tests that generated code compiles without warnings, and runs its codec and generated tests.
 class GeneratedCodeTest {
@@ -60,6 +61,36 @@ class GeneratedCodeTest {
         if (method.isAnnotationPresent(ParameterizedTest.class)) {
             for (var sample : samples) {
                 method.invoke(test, sample);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft"})
+    void aDamagedMessageIsRejectedOrIsTheEncodingOfAnother(String model)
+            throws ReflectiveOperationException {
+        var prefix = model.toLowerCase(Locale.ROOT) + "." + model + "Codec";
+        var codec = loader.loadClass(prefix);
+        var decode = codec.getMethod("decode", byte[].class);
+        var encode = codec.getMethod("encode", decode.getReturnType());
+        var messages = loader.loadClass(prefix + "Test").getDeclaredMethod("messages");
+        messages.setAccessible(true);
+        var samples = (List<?>) messages.invoke(null);
+        for (int seed = 0; seed < 2_000; seed++) {
+            var random = new Random(seed);
+            var bytes = (byte[]) encode.invoke(null, samples.get(seed % samples.size()));
+            bytes[random.nextInt(bytes.length)] =
+                    (byte) (random.nextInt() >> random.nextInt(24, 32));
+            try {
+                assertArrayEquals(
+                        bytes,
+                        (byte[]) encode.invoke(null, decode.invoke(null, bytes)),
+                        "seed " + seed);
+            } catch (InvocationTargetException e) {
+                assertEquals(
+                        "MalformedMessageException",
+                        e.getCause().getClass().getSimpleName(),
+                        "seed " + seed);
             }
         }
     }

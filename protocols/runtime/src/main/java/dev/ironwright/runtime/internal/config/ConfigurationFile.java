@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingInt;
 import dev.ironwright.runtime.BadConfigurationException;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ public final class ConfigurationFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+    private static final int MAX_BYTES = 1 << 20;
+
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(#.*)?");
 
     private final Path file;
@@ -36,8 +39,13 @@ public final class ConfigurationFile {
     record Entry(String value, int line) {}
 
     public static ConfigurationFile read(Path file) throws BadConfigurationException {
-        try {
-            return parse(file, Files.readString(file, StandardCharsets.UTF_8));
+        try (var in = Files.newInputStream(file)) {
+            var bytes = ByteBuffer.wrap(in.readNBytes(MAX_BYTES));
+            if (in.read() >= 0) {
+                throw new BadConfigurationException(
+                        "the configuration exceeds the limit of 1 MiB; check the path " + file);
+            }
+            return parse(file, StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
         } catch (CharacterCodingException e) {
             throw new BadConfigurationException(
                     "the configuration is not valid UTF-8; convert the file " + file, e);
@@ -113,12 +121,18 @@ public final class ConfigurationFile {
                     entry.line,
                     "invalid path: %s. Write PATH, \"PATH\" or ~/PATH.".formatted(entry.value));
         }
-        return Optional.of(resolve(text));
+        try {
+            return Optional.of(resolve(text));
+        } catch (InvalidPathException e) {
+            throw wrong(
+                    entry.line, "invalid path: %s. Choose another name.".formatted(e.getReason()));
+        }
     }
 
     private static String interpret(String value) {
         var quoted = QUOTED.matcher(value);
-        var text = quoted.matches() ? quoted.group(2) : value.replaceFirst("(^|\\s+)#.*", "");
+        var text =
+                quoted.matches() ? quoted.group(2) : value.replaceFirst("(^|\\s)#.*", "").strip();
         return text.matches("~([/\\\\].*)?")
                 ? System.getProperty("user.home") + text.substring(1)
                 : text;

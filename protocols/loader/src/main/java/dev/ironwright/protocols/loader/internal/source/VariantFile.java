@@ -19,6 +19,7 @@ import java.util.Optional;
 final class VariantFile {
 
     private final SourceFile file;
+    private final List<String> lines;
     private final List<String> story = new ArrayList<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<String> goals = new ArrayList<>();
@@ -28,6 +29,7 @@ final class VariantFile {
 
     private VariantFile(SourceFile file) {
         this.file = file;
+        lines = file.lines();
     }
 
     /// @throws LoadException naming the line that is no variant's
@@ -45,7 +47,6 @@ final class VariantFile {
     }
 
     private void read() {
-        var lines = file.lines();
         var at = 0;
         while (at < lines.size() && !isEdit(lines.get(at))) {
             header(at + 1, lines.get(at));
@@ -85,7 +86,6 @@ final class VariantFile {
 
     /// Reads the hunk that begins at this index; gives the index after it.
     private int hunk(int begin) {
-        var lines = file.lines();
         var oldLines = new ArrayList<String>();
         var newLines = new ArrayList<String>();
         var at = begin;

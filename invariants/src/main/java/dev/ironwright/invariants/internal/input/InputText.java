@@ -1,0 +1,70 @@
+package dev.ironwright.invariants.internal.input;
+
+import com.google.common.base.Throwables;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonSyntaxException;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+
+import java.io.IOException;
+import java.io.StringReader;
+
+/// Parses and quotes text that may be arbitrarily long or deeply nested.
+public final class InputText {
+
+    /// The maximum nesting depth of a value. Code that processes values is recursive.
+    public static final int MAX_DEPTH = 255;
+
+    /// Describes a value that exceeds [#MAX_DEPTH].
+    public static final String TOO_DEEP = "values are nested deeper than the limit of " + MAX_DEPTH;
+
+    private static final int EXCERPT = 200;
+
+    private InputText() {}
+
+    /// Thrown when JSON exceeds [#MAX_DEPTH].
+    public static final class TooDeepException extends JsonParseException {
+
+        private static final long serialVersionUID = 1;
+
+        private TooDeepException() {
+            super(TOO_DEEP);
+        }
+    }
+
+    /// Parses one JSON value.
+    ///
+    /// @throws JsonParseException if the text is malformed or nested too deeply
+    public static JsonElement json(String text) {
+        var reader = new JsonReader(new StringReader(text));
+        reader.setNestingLimit(MAX_DEPTH);
+        try {
+            var json = JsonParser.parseReader(reader);
+            if (!json.isJsonNull() && reader.peek() != JsonToken.END_DOCUMENT) {
+                throw new JsonSyntaxException("unexpected text after the JSON value");
+            }
+            return json;
+        } catch (IOException e) {
+            throw new JsonSyntaxException(e);
+        } catch (JsonParseException e) {
+            // Gson has no exception type for these causes.
+            var cause = Throwables.getRootCause(e);
+            if (cause instanceof OutOfMemoryError error) {
+                throw error;
+            }
+            throw String.valueOf(cause.getMessage()).startsWith("Nesting limit")
+                    ? new TooDeepException()
+                    : e;
+        }
+    }
+
+    /// Returns the beginning of a value's text, for an error message.
+    public static String excerpt(Object value) {
+        var text = value.toString();
+        return text.codePointCount(0, text.length()) <= EXCERPT
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, EXCERPT)) + "…";
+    }
+}

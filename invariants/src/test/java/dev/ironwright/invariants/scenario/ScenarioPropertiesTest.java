@@ -1,0 +1,194 @@
+package dev.ironwright.invariants.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Tests the scenario parser with seeded random scenarios, damaged ones and extreme ones.
+class ScenarioPropertiesTest {
+
+    private static final int SEEDS = 1_000;
+    private static final String HEAD = "Title\n\nmodel: lock\n";
+    private static final List<String> TOKENS =
+            List.of(
+                    "[",
+                    "]",
+                    "{",
+                    "}",
+                    "(",
+                    ")",
+                    "\"",
+                    "\\",
+                    "\\u12",
+                    ",",
+                    ":",
+                    "=",
+                    "==",
+                    "<-",
+                    "->",
+                    "=>",
+                    " and ",
+                    " at ",
+                    "\n",
+                    "\r",
+                    " ",
+                    "#",
+                    ".",
+                    "-",
+                    "é",
+                    "😀",
+                    "99999999999",
+                    "sends ",
+                    "note:",
+                    "set:",
+                    "model:",
+                    "network:",
+                    "check: ",
+                    "not enabled ");
+
+    /// Generates scenarios in the form in which they are printed.
+    private record Generator(Random random) {
+
+        String oneOf(String... choices) {
+            return choices[random.nextInt(choices.length)];
+        }
+
+        String some(Supplier<String> element) {
+            return Stream.generate(element)
+                    .limit(random.nextInt(1, 4))
+                    .collect(Collectors.joining(", "));
+        }
+
+        String value(int depth) {
+            return switch (random.nextInt(depth == 0 ? 2 : 6)) {
+                case 0 -> oneOf("0", "-17", "true", "none", "host1", "RED", "größe", "[]", "{}");
+                case 1 ->
+                        QuotedText.quote(
+                                oneOf("", "a b") + TOKENS.get(random.nextInt(TOKENS.size())));
+                case 2 -> "[" + some(() -> value(depth - 1)) + "]";
+                case 3 -> "{" + some(() -> value(depth - 1)) + "}";
+                case 4 -> "{" + some(() -> value(0) + ": " + value(depth - 1)) + "}";
+                default -> "Vote[" + fields(depth - 1) + "]";
+            };
+        }
+
+        String fields(int depth) {
+            return some(() -> oneOf("a", "ballot") + "=" + value(depth));
+        }
+
+        String condition() {
+            return oneOf("host0.log", "host1.log[2].value")
+                    + oneOf(" == ", " != ", " <= ", " > ", " has ", " has no ")
+                    + value(3);
+        }
+
+        String step() {
+            return "host0: Grant"
+                    + oneOf("", "(" + fields(2) + ")")
+                    + oneOf("", " <- host1 Vote[" + fields(2) + "]")
+                    + oneOf("", " => " + condition(), " => sends host1 Pass and sends 2 in all");
+        }
+
+        String line() {
+            return oneOf(
+                    step(),
+                    "check: " + condition() + oneOf("", " and network has no host0 -> host1 Pass"),
+                    "check: " + oneOf("enabled " + step(), "stuck", "final", "violates Agreement"),
+                    "ask: host0.log" + oneOf("", " == " + value(3)),
+                    "lose: host0 -> host1 Pass" + oneOf("", " at 2"),
+                    "crash: host2",
+                    "note: one" + oneOf("", "\n      two"),
+                    "# comment");
+        }
+
+        String scenario() {
+            return HEAD
+                    + oneOf("", "set: hosts=3\n")
+                    + oneOf("\n", "network: unordered-duplicating\n\n")
+                    + Stream.generate(() -> line() + "\n")
+                            .limit(random.nextInt(1, 6))
+                            .collect(Collectors.joining());
+        }
+    }
+
+    @Test
+    void aScenarioPrintsAsItWasWritten() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var text = new Generator(new Random(seed)).scenario();
+            var scenario = Scenario.parse("file", text);
+            assertEquals(text, scenario.text(), "seed " + seed);
+            assertEquals(
+                    scenario, Scenario.parse("file", text.replace("\n", " \r\n")), "seed " + seed);
+        }
+    }
+
+    @Test
+    void aDamagedScenarioIsParsedOrRejectedAtOneOfItsLines() {
+        int rejected = 0;
+        for (int seed = 0; seed < 5 * SEEDS; seed++) {
+            var random = new Random(seed);
+            var damaged = new StringBuilder(new Generator(random).scenario());
+            for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
+                int at = random.nextInt(damaged.length());
+                damaged.replace(
+                        at, at + random.nextInt(4), TOKENS.get(random.nextInt(TOKENS.size())));
+            }
+            var text = damaged.toString();
+            try {
+                assertFalse(Scenario.parse("file", text).model().isBlank(), text);
+            } catch (ScenarioException e) {
+                rejected++;
+                assertTrue(e.line() >= 1 && e.line() <= text.lines().count(), text);
+            }
+        }
+        assertTrue(rejected > SEEDS && rejected < 5 * SEEDS, "rejected " + rejected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[, ]", "{, }", "(a=, )", "Vote[a=, ]", "'{1: ', }"})
+    void nestingIsLimited(String open, String close) {
+        var deepest =
+                HEAD + "\ncheck: host0.a == " + open.repeat(255) + 1 + close.repeat(255) + "\n";
+        assertEquals(deepest, Scenario.parse("file", deepest).text());
+        for (int depth : List.of(256, 100_000)) {
+            var text = HEAD + "check: host0.a == " + open.repeat(depth) + 1 + close.repeat(depth);
+            var error = assertThrows(ScenarioException.class, () -> Scenario.parse("file", text));
+            assertEquals(4, error.line());
+            assertTrue(error.rule().contains("nested deeper than the limit of 255"), error.rule());
+        }
+    }
+
+    @ParameterizedTest
+    @Timeout(30)
+    @ValueSource(strings = {"a", "-a", ".a", "[0]", " and host0.a == 1", "\nnote: a\n", "\n"})
+    void longInputNeedsNoStackAndLinearTime(String repeated) {
+        var start = repeated.equals("\n") ? "note: a" : "check: host0.a == a";
+        var text = HEAD + start + repeated.repeat(100_000) + (repeated.equals("\n") ? " b" : "");
+        assertTrue(Scenario.parse("file", text).text().length() > 100_000);
+    }
+
+    @Test
+    void anIndentedTitleKeepsTheWholeDescription() {
+        assertEquals("Story", Scenario.parse("file", "   Title\nStory\nmodel: lock").story());
+    }
+
+    @Test
+    void anErrorQuotesOnlyTheStartOfALongLine() {
+        var text = HEAD + "host0: Grant " + "?".repeat(100_000);
+        var error = assertThrows(ScenarioException.class, () -> Scenario.parse("file", text));
+        assertTrue(error.getMessage().length() < 500);
+    }
+}

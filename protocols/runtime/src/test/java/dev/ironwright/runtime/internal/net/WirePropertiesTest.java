@@ -1,0 +1,153 @@
+package dev.ironwright.runtime.internal.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.io.ByteWriter;
+
+import io.netty.buffer.Unpooled;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/// Tests the framing, greeting and value encoding of connections with seeded random data.
+class WirePropertiesTest {
+
+    private static final int SEEDS = 1_000;
+    private static final int LIMIT = 100_000;
+
+    private static byte[] bytes(Random random, int bound) {
+        var bytes = new byte[random.nextInt(bound)];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    @Test
+    void framesSurviveAnySegmentation() throws RefusedException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            var stream = Unpooled.buffer();
+            var sent = new ArrayList<Map.Entry<Integer, ByteBuffer>>();
+            int bound = seed % 50 == 0 ? LIMIT : 20;
+            for (int frames = random.nextInt(1, 6); frames > 0; frames--) {
+                var body = bytes(random, bound);
+                sent.add(Map.entry(random.nextInt(), ByteBuffer.wrap(body)));
+                stream.writeInt(body.length).writeInt(sent.getLast().getKey()).writeBytes(body);
+            }
+            var reader = new FrameReader(LIMIT);
+            var received = new ArrayList<Map.Entry<Integer, ByteBuffer>>();
+            while (stream.isReadable()) {
+                var segment =
+                        stream.readSlice(Math.min(stream.readableBytes(), random.nextInt(bound)));
+                for (var body = reader.next(segment); body != null; body = reader.next(segment)) {
+                    received.add(Map.entry(reader.client(), ByteBuffer.wrap(body)));
+                }
+            }
+            assertEquals(sent, received, "seed " + seed);
+        }
+    }
+
+    @Test
+    void aLengthOutsideTheLimitIsRejectedBeforeTheBody() throws RefusedException {
+        var random = new Random(0);
+        for (int round = 0; round < SEEDS; round++) {
+            int length = random.nextInt() >> random.nextInt(20);
+            var head = Unpooled.buffer().writeInt(length).writeInt(0);
+            var reader = new FrameReader(LIMIT);
+            if (length < 0 || length > LIMIT) {
+                assertThrows(RefusedException.class, () -> reader.next(head));
+            } else if (length > 0) {
+                assertNull(reader.next(head));
+            }
+        }
+    }
+
+    @Test
+    void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws RefusedException {
+        int rejected = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            var cluster =
+                    new Greeting.Cluster(
+                            "é=" + seed, "echo", "[replica0]", Map.of("size", "=" + seed));
+            var host = new HostName("client", random.nextInt(1 << 30));
+            var greeting =
+                    new Greeting(
+                            cluster,
+                            host,
+                            random.nextInt(1, Greeting.MOST_NAMES),
+                            random.nextLong());
+            var bytes = greeting.bytes();
+            assertEquals(greeting, Greeting.read(bytes));
+            bytes[random.nextInt(bytes.length)] = (byte) "\n=-9\0é".charAt(random.nextInt(6));
+            try {
+                var read = Greeting.read(bytes);
+                assertTrue(
+                        read.names() >= 1 && read.names() <= Greeting.MOST_NAMES, "seed " + seed);
+                assertTrue(read.host().index() >= 0 && read.host().index() + read.names() > 0);
+            } catch (RefusedException _) {
+                rejected++;
+            }
+        }
+        assertTrue(rejected > 0 && rejected < SEEDS, "rejected " + rejected);
+    }
+
+    private static List<Object> values(byte[] bytes) throws IOException {
+        var in = new ByteReader(ByteBuffer.wrap(bytes));
+        return List.of(
+                in.readNumber(),
+                ByteBuffer.wrap(in.readBytes()),
+                in.readName(),
+                in.readFixedInt(),
+                in.readLong());
+    }
+
+    @Test
+    void valuesRoundTripAndEveryTruncationIsRejected() throws IOException {
+        for (int seed = 0; seed < SEEDS / 5; seed++) {
+            var random = new Random(seed);
+            long number = random.nextLong() >>> random.nextInt(64);
+            var content = bytes(random, 200);
+            var name = new HostName("rôle", random.nextInt(Integer.MAX_VALUE));
+            var bytes =
+                    new ByteWriter(0)
+                            .putNumber(number)
+                            .putBytes(content)
+                            .putName(name)
+                            .putInt(-seed)
+                            .putLong(~number)
+                            .finish();
+            assertEquals(
+                    List.of(number, ByteBuffer.wrap(content), name, -seed, ~number), values(bytes));
+            for (int length = 0; length < bytes.length; length++) {
+                var truncated = Arrays.copyOf(bytes, length);
+                assertThrows(IOException.class, () -> values(truncated), "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void randomBytesAreDecodedOrRejected() {
+        int rejected = 0;
+        for (int seed = 0; seed < 5 * SEEDS; seed++) {
+            var bytes = bytes(new Random(seed), 400);
+            try {
+                assertTrue(((ByteBuffer) values(bytes).get(1)).remaining() < bytes.length);
+            } catch (IOException _) {
+                rejected++;
+            }
+        }
+        assertTrue(rejected > 0 && rejected < 5 * SEEDS, "rejected " + rejected);
+    }
+}
