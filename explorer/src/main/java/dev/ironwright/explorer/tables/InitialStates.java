@@ -38,7 +38,7 @@ final class InitialStates {
     /// Returns all initial states, including duplicates.
     ///
     /// @throws MistakeException if there are none
-    /// @throws CutException if the enumeration is stopped
+    /// @throws LimitReachedException if the enumeration is stopped
     List<int[]> all() {
         requireSomething();
         var combinations = combinations();

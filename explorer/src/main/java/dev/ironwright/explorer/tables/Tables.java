@@ -474,7 +474,7 @@ public final class Tables implements SlotValues {
 
     /// Like [#initial()], but can be stopped.
     ///
-    /// @throws CutException if `proceed` returns false
+    /// @throws LimitReachedException if `proceed` returns false
     public List<int[]> initial(BooleanSupplier proceed) {
         synchronized (this) {
             var values = new Values(this);

@@ -51,7 +51,7 @@ final class CheckpointRecheck implements StateSink {
     }
 
     /// @throws dev.ironwright.explorer.CheckpointException if the results differ
-    /// @throws CutException if `proceed` returns false
+    /// @throws LimitReachedException if `proceed` returns false
     void run(
             Manifest saved,
             List<int[]> initial,
