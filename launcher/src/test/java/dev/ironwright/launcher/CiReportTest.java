@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.xml.sax.InputSource;
@@ -14,6 +16,8 @@ import org.xml.sax.InputSource;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
@@ -89,6 +93,48 @@ class CiReportTest {
         assertTrue(run.out().contains("/Ein%20%C3%84rger.java"), run::out);
         var junit = junit(Run.of("check", file.toString(), "--format", "junit"));
         assertEquals(1, count(test(junit, "compiler"), "error"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock,                  --max-depth=2,  Lock.java",
+        "lock,                  --set=nobody=1, lock",
+        "./src/None.java:stale, --workers=1,    src/None.java"
+    })
+    void everyResultHasALocation(String model, String option, String file) {
+        var run = Run.of("check", model, option, "--format", "sarif");
+        var results = sarif(run).getAsJsonArray("results");
+        assertEquals(1, results.size(), run::out);
+        assertTrue(line(results.get(0).getAsJsonObject()) >= 1);
+        assertTrue(run.out().matches("(?s).*\"uri\":\"(\\w+/)*" + file + "\".*"), run::out);
+    }
+
+    @Test
+    void eachModelAndChoiceOfBoundsHasItsOwnCategory() {
+        assertEquals("ironwright/lock/", category("lock", "--max-states", "3"));
+        assertEquals("ironwright/" + MODEL + "/", category(MODEL));
+        assertEquals("ironwright/lock,hosts=2/", category("lock", "--set", "hosts=2"));
+        assertEquals("ironwright/None.java,hosts=2/", category("./None.java", "--set=hosts=2"));
+    }
+
+    @Test
+    void bracesAreNotPlaceholders() {
+        var run = Run.of("check", "no{0}such", "--format", "sarif");
+        var result = sarif(run).getAsJsonArray("results").get(0).getAsJsonObject();
+        var text = result.getAsJsonObject("message").get("text").getAsString();
+        assertTrue(text.contains("no{{0}}such"), text);
+    }
+
+    private static String category(String... words) {
+        var command = new ArrayList<>(List.of("check"));
+        command.addAll(List.of(words));
+        command.add("--format=sarif");
+        var run = Run.of(command.toArray(String[]::new));
+        return sarif(run).getAsJsonObject("automationDetails").get("id").getAsString();
+    }
+
+    private static JsonObject sarif(Run run) {
+        return run.json().getAsJsonArray("runs").get(0).getAsJsonObject();
     }
 
     private static int line(JsonObject result) {

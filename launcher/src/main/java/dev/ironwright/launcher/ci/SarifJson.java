@@ -3,6 +3,7 @@ package dev.ironwright.launcher.ci;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 
 import java.net.URI;
@@ -11,15 +12,19 @@ import java.util.List;
 
 /// Formats check results as SARIF 2.1.0. Each claim is a rule. A violation is a result located
 /// at the violating action, with the counterexample as its code flow. An undecided claim is a
-/// notification.
+/// notification. GitHub rejects results without a location, so these default to the model's file.
 public final class SarifJson {
+
+    /// GitHub displays only this many steps of a result, and rejects ten times as many.
+    private static final int MAX_STEPS = 1000;
 
     private SarifJson() {}
 
-    /// The log file.
+    /// Returns the SARIF log.
     ///
-    /// @param version of the workbench
-    public static JsonObject of(String version, List<Finding> findings) {
+    /// @param version Ironwright's version
+    public static JsonObject of(String version, CheckSubject subject, List<Finding> findings) {
+        var model = new Span(new SourceFile(subject.path(), ""), 1, 1);
         var driver = new JsonObject();
         driver.addProperty("name", "Ironwright");
         driver.addProperty("version", version);
@@ -34,7 +39,7 @@ public final class SarifJson {
             }
             switch (finding.outcome()) {
                 case HOLDS -> {}
-                case FAILS, ERROR -> results.add(result(finding, rule));
+                case FAILS, ERROR -> results.add(result(finding, rule, model));
                 case UNDECIDED -> notifications.add(notification(finding));
             }
         }
@@ -46,6 +51,9 @@ public final class SarifJson {
         invocation.add("toolExecutionNotifications", notifications);
         var run = new JsonObject();
         run.add("tool", object("driver", driver));
+        var automation = new JsonObject();
+        automation.addProperty("id", subject.automationId());
+        run.add("automationDetails", automation);
         run.add("invocations", array(invocation));
         run.add("results", results);
         var log = new JsonObject();
@@ -58,8 +66,9 @@ public final class SarifJson {
     private static JsonObject rule(Finding finding) {
         var rule = new JsonObject();
         rule.addProperty("id", finding.name());
-        if (!finding.about().isBlank()) {
-            rule.add("shortDescription", text(finding.about().strip()));
+        var about = finding.about().isBlank() ? finding.name() : finding.about().strip();
+        for (var property : List.of("shortDescription", "fullDescription", "help")) {
+            rule.add(property, text(about));
         }
         return rule;
     }
@@ -71,7 +80,7 @@ public final class SarifJson {
         return notification;
     }
 
-    private static JsonObject result(Finding finding, int rule) {
+    private static JsonObject result(Finding finding, int rule, Span model) {
         var result = new JsonObject();
         result.addProperty("ruleId", finding.name());
         result.addProperty("ruleIndex", rule);
@@ -80,7 +89,7 @@ public final class SarifJson {
         var locations = new JsonArray();
         var related = new JsonArray();
         if (finding.steps().isEmpty()) {
-            finding.claim().ifPresent(claim -> locations.add(location(claim)));
+            locations.add(location(finding.claim().orElse(model)));
         } else {
             locations.add(location(finding.steps().getLast().span()));
             finding.claim()
@@ -95,7 +104,8 @@ public final class SarifJson {
 
     private static JsonObject flow(Finding finding) {
         var steps = new JsonArray();
-        finding.steps()
+        finding.steps().stream()
+                .skip(Math.max(0, finding.steps().size() - MAX_STEPS))
                 .forEach(
                         each -> steps.add(object("location", described(each.span(), each.step()))));
         return object("threadFlows", array(object("locations", steps)));
@@ -118,21 +128,26 @@ public final class SarifJson {
         return object("physicalLocation", physical);
     }
 
-    /// A path as a reference: relative ones stay so, since code hosts look from the repository's root.
+    /// Converts a path to a URI. Relative paths stay relative to the repository's root.
     private static String uri(String path) {
-        var name = path.replace('\\', '/');
+        var name = CheckSubject.portable(path).replaceFirst("^(?=[A-Za-z]:/)", "/");
         try {
-            boolean absolute = name.startsWith("/");
-            return new URI(absolute ? "file" : null, absolute ? "" : null, name, null)
-                    .toASCIIString();
+            return name.startsWith("/")
+                    ? new URI("file", "", name, null).toASCIIString()
+                    // An unescaped colon would be read as the end of a scheme.
+                    : new URI(null, null, "/" + name, null)
+                            .toASCIIString()
+                            .substring(1)
+                            .replace(":", "%3A");
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("cannot convert this path to a URI: " + path, e);
         }
     }
 
+    /// Single braces would delimit placeholders (SARIF 2.1.0, section 3.11.5).
     private static JsonObject text(String text) {
         var message = new JsonObject();
-        message.addProperty("text", text);
+        message.addProperty("text", text.replace("{", "{{").replace("}", "}}"));
         return message;
     }
 

@@ -117,7 +117,8 @@ public final class Commands {
                         ? Failure.outOfMemory(error, hasMemoryOption(words))
                         : Failure.of(thrown);
         var rawArguments = new RawArguments(words);
-        new FailureReport(failure).tell(rawArguments.format(), rawArguments.model(), console);
+        new FailureReport(failure)
+                .tell(rawArguments.format(), rawArguments.model(), words, console);
         var debugs = words.contains("--debug") || console.around().debugs();
         if (failure.exit() == ExitCode.SYSTEM && debugs) {
             thrown.printStackTrace(console.err());

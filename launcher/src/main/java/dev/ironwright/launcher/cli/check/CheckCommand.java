@@ -193,7 +193,8 @@ public final class CheckCommand implements Command {
             var failure = Failure.of(e);
             var expected = request.expectation().map(Expectation::label).orElse("");
             if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
-                new FailureReport(failure).tell(given.format(), given.parameter(0), console);
+                new FailureReport(failure)
+                        .tell(given.format(), given.parameter(0), given.words(), console);
                 return Optional.empty();
             }
             throw e;
@@ -205,7 +206,7 @@ public final class CheckCommand implements Command {
             return new CheckJsonOutput(console, given);
         }
         if (given.format().isReport()) {
-            return new CheckReportOutput(console, given.format());
+            return new CheckReportOutput(console, given.format(), given.words());
         }
         return new CheckTextOutput(trace.isStandardOutput() ? console.aside() : console, given);
     }

@@ -12,7 +12,9 @@ import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Version;
 import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.launcher.ci.CheckSubject;
 import dev.ironwright.launcher.ci.Finding;
 import dev.ironwright.launcher.ci.Finding.Outcome;
 import dev.ironwright.launcher.ci.JUnitXml;
@@ -34,8 +36,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Prints a check's result as a JUnit XML or SARIF report, with one entry per claim.
-record CheckReportOutput(Console console, Format format) implements CheckOutput {
+/// Prints a check's result as a JUnit XML or SARIF report, with one entry per claim. The verdict
+/// also goes to standard error, for the job's log.
+record CheckReportOutput(Console console, Format format, List<String> arguments)
+        implements CheckOutput {
 
     private static final String SEARCH = "search";
 
@@ -47,26 +51,35 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
     @Override
     public void end(
             Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
+        console.note(Findings.sentence(found.report()));
+        if (found.report().verdict() instanceof Verdict.Failed(var mistake, var _)) {
+            var sources = Optional.of(ready.loaded().sources());
+            console.note(new MistakeText(sources, AnsiStyle.NONE).lines(mistake));
+        }
         note.ifPresent(console::note);
         print(
                 format,
-                ready.spec(),
+                new CheckSubject(ready.spec(), arguments),
                 new Findings(ready, found).all(),
                 found.report().census().elapsed(),
                 console);
     }
 
     /// Prints that there was no check.
-    static void fail(Format format, String model, List<Finding> findings, Console console) {
-        print(format, model, findings, Duration.ZERO, console);
+    static void fail(Format format, CheckSubject subject, List<Finding> findings, Console console) {
+        print(format, subject, findings, Duration.ZERO, console);
     }
 
     private static void print(
-            Format format, String model, List<Finding> findings, Duration time, Console console) {
+            Format format,
+            CheckSubject subject,
+            List<Finding> findings,
+            Duration time,
+            Console console) {
         console.say(
                 format == Format.JUNIT
-                        ? JUnitXml.of(model, findings, time)
-                        : SarifJson.of(Version.NUMBER, findings).toString());
+                        ? JUnitXml.of(subject.model(), findings, time)
+                        : SarifJson.of(Version.NUMBER, subject, findings).toString());
     }
 
     /// Builds the report entries: one for each claim, and one for the search itself.
@@ -120,7 +133,8 @@ record CheckReportOutput(Console console, Format format) implements CheckOutput 
                     "",
                     sentence(report),
                     detail(report.verdict()),
-                    mistake,
+                    mistake.or(() ->
+                            ready.loaded().sources().locate(report.instance().model().type())),
                     mistake.isPresent() ? List.of() : steps(report.verdict()));
         }
 

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.MistakeText;
+import dev.ironwright.launcher.ci.CheckSubject;
 import dev.ironwright.launcher.ci.Finding;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
@@ -23,12 +24,15 @@ public record FailureReport(Failure failure) {
     /// Prints the failure in the requested format.
     ///
     /// @param model the model named on the command line, if any
-    public void tell(Format format, Optional<String> model, Console console) {
+    /// @param arguments the command line
+    public void tell(
+            Format format, Optional<String> model, List<String> arguments, Console console) {
         print(console);
         if (format == Format.JSON) {
             console.say(json(model).toString());
         } else if (format.isReport()) {
-            CheckReportOutput.fail(format, model.orElse("ironwright"), findings(), console);
+            var subject = new CheckSubject(model.orElse("ironwright"), arguments);
+            CheckReportOutput.fail(format, subject, findings(), console);
         }
     }
 
