@@ -1,7 +1,6 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Report;
-import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelWords;
@@ -18,7 +17,6 @@ import dev.ironwright.protocols.loader.ProtocolClass;
 import dev.ironwright.protocols.model.MistakeException;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +57,7 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
                 .map(trace -> {
                     var file = file();
                     try {
-                        Files.createDirectories(FOLDER);
-                        Files.writeString(file, ItfFile.sealed(trace));
-                        return List.of(
-                                "The trace is in " + file + "; to replay it:",
-                                "  ironwright trace " + file);
+                        return new SavedTrace(spec, trace).write(file);
                     } catch (IOException e) {
                         return List.of(
                                 "The trace could not be written to %s: %s"

@@ -136,6 +136,21 @@ class ProtocolCheckTest {
     }
 
     @Test
+    void theTraceCommandNamesTheModelIndependentlyOfTheWorkingDirectory() {
+        var message = messageOf(ProtocolCheck.of(new Ticket()).variant("keeps-it").expect("holds"));
+        var command = message.lines().toList().getLast().replace("'", "");
+        var here = Path.of("").toAbsolutePath().toString().replace('\\', '/').replace("'", "");
+        assertTrue(command.startsWith("  ironwright trace " + here + "/target/"), command);
+        assertTrue(command.endsWith(" " + here + "/" + SOURCE + ":keeps-it"), command);
+    }
+
+    @Test
+    void theTraceOfANestedProtocolIsOnlyPrinted() {
+        var message = messageOf(ProtocolCheck.of(new Counter()));
+        assertTrue(message.endsWith(" --no-replay"), message);
+    }
+
+    @Test
     void anotherVerdictThanTheExpectedOneFails() {
         var message = messageOf(ProtocolCheck.of(new Ticket()).expect("violated:OneTicket"));
         assertTrue(message.startsWith("Holds: "), message);

@@ -71,9 +71,14 @@ public final class CommandLineBuilder {
 
     @Override
     public String toString() {
+        return startingWith(Program.COMMAND);
+    }
+
+    /// Returns the command line with the given name for the program.
+    public String startingWith(String program) {
         return words.stream()
                 .map(CommandLineBuilder::quoted)
-                .collect(Collectors.joining(" ", Program.COMMAND + " " + command + " ", ""));
+                .collect(Collectors.joining(" ", program + " " + command + " ", ""));
     }
 
     private static String quoted(String word) {

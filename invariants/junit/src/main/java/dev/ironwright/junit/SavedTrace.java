@@ -1,0 +1,93 @@
+package dev.ironwright.junit;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.ModelPlace;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Saves the trace of a failed test, and finds the command that shows it.
+///
+/// The command line cannot rebuild every model that a test can, such as a nested class or a
+/// configured object. The replay is therefore tried here, and `--no-replay` is added if it fails.
+///
+/// @param spec the model's command-line name, including its variant
+record SavedTrace(String spec, JsonObject trace) {
+
+    /// Writes the trace, and returns the lines for the failure message. The command has absolute
+    /// paths, because a build may run in another folder than its tests.
+    List<String> write(Path file) throws IOException {
+        var model = ModelPlace.in(Path.of(""), spec);
+        var libraries = model.flatMap(this::librariesForReplay);
+        var saved = trace.deepCopy();
+        if (libraries.isPresent() && !libraries.get().isEmpty()) {
+            var entries = new JsonArray();
+            libraries.get().forEach(entry -> entries.add(entry.toString()));
+            saved.getAsJsonObject("#meta").add("classPath", entries);
+        }
+        var absolute = file.toAbsolutePath();
+        Files.createDirectories(absolute.getParent());
+        Files.writeString(absolute, ItfFile.sealed(saved));
+        var command =
+                new CommandLineBuilder("trace")
+                        .parameter(portable(absolute.toString()))
+                        .parameter(
+                                libraries.isPresent()
+                                        ? portable(model.orElseThrow())
+                                        : "--no-replay");
+        return List.of(
+                "The trace is in %s; %s:"
+                        .formatted(
+                                file,
+                                libraries.isPresent()
+                                        ? "to replay it"
+                                        : "only the test can build this model, but to print it"),
+                "  " + command.startingWith("ironwright"));
+    }
+
+    /// Returns the class path with which the trace replays: none if possible, or else the test's.
+    private Optional<List<Path>> librariesForReplay(String model) {
+        return Stream.of(List.<Path>of(), testClassPath())
+                .filter(libraries -> replays(model, libraries))
+                .findFirst();
+    }
+
+    private boolean replays(String model, List<Path> libraries) {
+        var file = ItfFile.read(ItfFile.text(trace));
+        try {
+            var instance =
+                    Loader.load(model, libraries).model().within(file.settings(), file.foundOver());
+            return new ItfReplay(instance).follow(file.story())
+                    instanceof ItfReplay.Answer.Accepted;
+        } catch (LoadException | MistakeException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static List<Path> testClassPath() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+                .filter(Files::exists)
+                .toList();
+    }
+
+    /// Every Windows shell accepts forward slashes, which need no quotes.
+    private static String portable(String path) {
+        return path.replace(File.separatorChar, '/');
+    }
+}
