@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.launcher.Main;
@@ -27,7 +28,7 @@ class CheckProtocolsTest {
 
     @Test
     void theSummaryShowsTheTraceOfWhatFails() throws Exception {
-        assertEquals(1, check(TEMPLATE.toString(), TEMPLATE + "/Ticket.java:keeps-it"));
+        assertEquals(1, check("", TEMPLATE.toString(), TEMPLATE + "/Ticket.java:keeps-it"));
         var summary = Files.readString(folder.resolve("summary.md"));
         assertTrue(summary.startsWith("- `" + TEMPLATE + "/Ticket.java` holds\n"), summary);
         assertTrue(summary.contains("Ticket.java:keeps-it` fails** (exit code 12)"), summary);
@@ -39,7 +40,50 @@ class CheckProtocolsTest {
         }
     }
 
-    private int check(String... protocols) throws IOException, InterruptedException {
+    @Test
+    void theSummaryNamesTheLimit() throws Exception {
+        assertEquals(1, check("--max-states 3", "lock"));
+        assertTrue(summary().contains("`lock` is inconclusive** (exit code 78)"), summary());
+        assertTrue(summary().contains("--max-states"), summary());
+    }
+
+    @Test
+    void anExpectedViolationIsNotReportedAsHolding() throws Exception {
+        assertEquals(0, check("--set hosts=3 --expect violated", "lock:forgets-the-epoch"));
+        assertTrue(summary().contains("has the expected verdict `violated`"), summary());
+        assertTrue(summary().contains("Violated: "), summary());
+        assertFalse(summary().contains("` holds"), summary());
+    }
+
+    @Test
+    void anUnexpectedVerdictIsNamed() throws Exception {
+        assertEquals(1, check("--expect=deadlock", "lock"));
+        assertTrue(summary().contains("Expected the verdict deadlock, but found holds"), summary());
+    }
+
+    @Test
+    void theSummaryNamesTheExceptionOfAnAction() throws Exception {
+        var source =
+                Files.readString(TEMPLATE.resolve("Ticket.java"))
+                        .replace("return skip(", "throw new IllegalStateException(");
+        var model = Files.writeString(folder.resolve("Ticket.java"), source);
+        assertEquals(1, check("", model.toString()));
+        assertTrue(summary().contains("has an error** (exit code 75)"), summary());
+        assertTrue(summary().contains("IllegalStateException"), summary());
+    }
+
+    @Test
+    void anEmptyFolderIsReportedInTheSummary() throws Exception {
+        assertEquals(2, check("", Files.createDirectory(folder.resolve("empty")).toString()));
+        assertTrue(summary().contains("no protocol found"), summary());
+    }
+
+    private String summary() throws IOException {
+        return Files.readString(folder.resolve("summary.md"));
+    }
+
+    private int check(String options, String... protocols)
+            throws IOException, InterruptedException {
         var ironwright = folder.resolve("ironwright");
         Files.writeString(
                 ironwright,
@@ -58,7 +102,7 @@ class CheckProtocolsTest {
                                 "../.ci/check-protocols",
                                 folder.resolve("reports").toString(),
                                 "junit",
-                                "--workers 1"),
+                                "--workers 1 " + options),
                         Stream.of(protocols));
         var process = new ProcessBuilder(words.toList()).redirectErrorStream(true);
         process.redirectOutput(folder.resolve("log").toFile());

@@ -1,0 +1,44 @@
+package dev.ironwright.launcher.build;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// Runs the programs that the packaging tests need.
+final class Processes {
+
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+    private Processes() {}
+
+    /// Asserts that a command succeeds, and returns its output.
+    static String run(Path folder, Map<String, String> environment, String... command)
+            throws IOException, InterruptedException {
+        var builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment()
+                .keySet()
+                .removeAll(List.of("JAVA_HOME", "JAVA_TOOL_OPTIONS", "GITHUB_REF_TYPE"));
+        builder.environment().putAll(environment);
+        var process = builder.redirectErrorStream(true).start();
+        try (var out = process.inputReader(StandardCharsets.UTF_8)) {
+            var output = String.join("\n", out.lines().toList());
+            assertEquals(0, process.waitFor(), output);
+            return output;
+        }
+    }
+
+    /// Returns the names of the files in and below a folder.
+    static List<String> fileNames(Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile)
+                    .map(file -> file.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+}
