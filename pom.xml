@@ -7,7 +7,7 @@
 
   <groupId>dev.ironwright</groupId>
   <artifactId>ironwright</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
 
   <name>Ironwright</name>
@@ -461,6 +461,8 @@
       </activation>
       <properties>
         <lint.phase>validate</lint.phase>
+        <!-- A dead reference would otherwise fail only the release build. -->
+        <lint.javadoc>-Xdoclint:reference/protected</lint.javadoc>
         <errorprone>
           -Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*
           -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
@@ -557,6 +559,7 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone.main}</arg>
+                    <arg>${lint.javadoc}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -634,6 +637,7 @@
       <properties>
         <lint.warnings>false</lint.warnings>
         <lint.phase>none</lint.phase>
+        <lint.javadoc>-Xdoclint:none</lint.javadoc>
         <errorprone.main>-nowarn</errorprone.main>
         <maven.test.skip>true</maven.test.skip>
       </properties>

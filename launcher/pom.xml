@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.ironwright</groupId>
     <artifactId>ironwright</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -98,7 +98,7 @@
 
   <build>
     <plugins>
-      <!-- What ./ironwright starts: target/ironwright/lib and javafx. -->
+      <!-- What ./ironwright starts: target/ironwright/lib, javafx and maven. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -118,7 +118,18 @@
               <outputDirectory>${assembly}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>org.openjfx</excludeGroupIds>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              </configuration>
+          </execution>
+          <!-- For the projects that `new` creates; the other libraries are in lib. -->
+          <execution>
+            <id>junit</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${assembly}/maven</outputDirectory>
+              <includeArtifactIds>ironwright-junit</includeArtifactIds>
             </configuration>
           </execution>
           <execution>

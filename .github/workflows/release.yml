@@ -1,4 +1,4 @@
-# For a version tag, builds packages on three platforms, drafts the release and writes package manager recipes.
+# For a version tag, builds packages on three platforms and drafts the release. Publishing it triggers recipes.yml.
 name: release
 on:
   push:
@@ -26,7 +26,7 @@ jobs:
           "%JAVA_HOME%\bin\java" launcher\src\main\java\dev\ironwright\launcher\build\Packages.java . || exit /b 1
       - uses: actions/upload-artifact@v4
         with: {name: "${{ matrix.os }}", path: launcher/target/packages}
-  recipes:
+  draft:
     needs: [packages, tests]
     runs-on: ubuntu-latest
     steps:
@@ -36,9 +36,7 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/download-artifact@v4
         with: {path: target/packages, merge-multiple: true}
-      - run: .ci/recipes full-release
+      - run: .ci/recipes release
         env:
           PACKAGES: target/packages
           JRELEASER_GITHUB_TOKEN: ${{ secrets.RELEASE_TOKEN }}
-          SDKMAN_KEY: ${{ secrets.SDKMAN_KEY }}
-          SDKMAN_TOKEN: ${{ secrets.SDKMAN_TOKEN }}

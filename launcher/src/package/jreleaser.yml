@@ -29,7 +29,7 @@ release:
     changelog: {formatted: ALWAYS}
 
 distributions:
-  # Includes a Java runtime.
+  # Includes a Java runtime. There is no JBang recipe, because it would need the launcher on Maven Central.
   ironwright:
     type: JLINK
     executable: {name: ironwright, windowsExtension: cmd}
@@ -37,16 +37,15 @@ distributions:
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-linux-amd64.tar.gz", platform: linux-x86_64}
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-mac-aarch64.tar.gz", platform: osx-aarch_64}
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-windows-amd64.zip", platform: windows-x86_64}
+    brew: {active: RELEASE, formulaName: ironwright, multiPlatform: true}
     # winget links programs only, not start scripts.
     scoop: {active: RELEASE}
     sdkman: {active: RELEASE, consumerKey: "{{Env.SDKMAN_KEY}}", consumerToken: "{{Env.SDKMAN_TOKEN}}"}
 
-  # Requires an installed JDK 25.
-  ironwright-jdk:
-    type: JAVA_BINARY
-    executable: {name: ironwright, windowsExtension: cmd}
-    java: {artifactId: ironwright-launcher}
-    artifacts:
-      - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}.zip"
-    brew: {active: RELEASE, formulaName: ironwright}
-    jbang: {active: RELEASE, alias: ironwright}
+# Attached to the release, without a recipe.
+files:
+  artifacts:
+    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-linux-amd64-no-runtime.zip"
+    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-mac-aarch64-no-runtime.zip"
+    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-windows-amd64-no-runtime.zip"
+    - path: "{{Env.PACKAGES}}/ironwright_{{projectVersion}}_amd64.deb"

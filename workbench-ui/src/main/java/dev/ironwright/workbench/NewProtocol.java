@@ -53,12 +53,12 @@ final class NewProtocol {
     private void write(Path folder, Template template) {
         try {
             var name = ProjectName.of(String.valueOf(folder.getFileName()));
-            var project = new NewProject(name, template, Version.MAVEN);
-            var texts = new HashMap<Path, String>();
-            project.texts().forEach((path, text) -> texts.put(folder.resolve(path), text));
+            var project = new NewProject(name, template, Version.NUMBER);
+            var files = new HashMap<Path, byte[]>();
+            project.files().forEach((path, content) -> files.put(folder.resolve(path), content));
             var source = folder.resolve(project.source());
-            outputs.write(
-                    texts,
+            outputs.writeBytes(
+                    files,
                     new Outputs.After(
                             () -> window.open(source.toString()),
                             window.notices()::fault,

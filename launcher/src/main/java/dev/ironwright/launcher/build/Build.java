@@ -141,11 +141,13 @@ public final class Build {
         }
         clear(app.resolve("lib"));
         clear(app.resolve("javafx"));
-        var log = target.resolve("build.log");
-        if (maven(log) != 0) {
-            tellErrors(log);
+        clear(app.resolve("maven"));
+        if (!maven("-Pstart,-lint", "launcher")) {
             return FAILED;
         }
+        // The parent POM of the libraries that `new` copies into projects.
+        var parent = Files.createDirectories(app.resolve("maven")).resolve("pom.xml");
+        Files.copy(root.resolve("pom.xml"), parent);
         writeJar();
         try (var libraries = Files.newDirectoryStream(app.resolve("lib"), "picocli-*.jar")) {
             for (var library : libraries) {
@@ -183,11 +185,13 @@ public final class Build {
         }
     }
 
-    /// Runs Maven; one line on standard error grows by each module as it is reached.
-    private int maven(Path log) throws IOException, InterruptedException {
+    /// Builds a module with its dependencies, and returns whether Maven succeeded. Prints each
+    /// module's name as Maven reaches it, and any errors.
+    boolean maven(String profiles, String project) throws IOException, InterruptedException {
+        var log = target.resolve("build.log");
         var command =
                 new ArrayList<>(WINDOWS ? List.of("cmd", "/c", ".\\mvnw.cmd") : List.of("./mvnw"));
-        command.addAll(List.of("-B", "-ntp", "-Pstart,-lint", "-pl", "launcher", "-am", "package"));
+        command.addAll(List.of("-B", "-ntp", profiles, "-pl", project, "-am", "package"));
         var builder =
                 new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -205,7 +209,11 @@ public final class Build {
             }
         }
         err.println();
-        return process.waitFor();
+        if (process.waitFor() != 0) {
+            tellErrors(log);
+            return false;
+        }
+        return true;
     }
 
     private void tellErrors(Path log) throws IOException {

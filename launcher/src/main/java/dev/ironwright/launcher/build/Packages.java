@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -16,20 +17,25 @@ import java.util.regex.Pattern;
 /// Creates installable packages for the current platform from a finished build. The start
 /// script runs this file as source. It requires the JDK, `tar` and, for a `.deb`, `dpkg-deb`.
 ///
-/// - `ironwright-VERSION.zip` requires an installed JDK 25.
+/// - `ironwright-VERSION-SYSTEM-no-runtime.zip` requires an installed JDK 25. It is specific to
+///   the platform because JavaFX is.
 /// - `ironwright-VERSION-SYSTEM.tar.gz` (`.zip` on Windows) bundles a Java runtime.
 /// - `ironwright_VERSION_ARCHITECTURE.deb` is built only on Debian and Ubuntu.
 public final class Packages {
 
-    /// What models, generated servers and the window need of the JDK.
+    /// The JDK modules that models, generated servers, the window and Spark need.
     private static final String MODULES =
-            "java.se,jdk.compiler,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs";
+            "java.se,jdk.compiler,jdk.httpserver,jdk.incubator.vector,jdk.jfr,jdk.management,"
+                    + "jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
+
+    private static final String SPARK_JAR =
+            "explorer/cluster/target/spark/ironwright/ironwright-cluster.jar";
 
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
     private static final String START = WINDOWS ? "ironwright.cmd" : "ironwright";
 
-    private static final Pattern NUMBER = Pattern.compile("<version>([0-9.]+)");
+    private static final Pattern NUMBER = Pattern.compile("<version>([^<]+)");
 
     private final Path root;
     private final Path sources;
@@ -56,23 +62,33 @@ public final class Packages {
         return number.group(1);
     }
 
-    /// Makes them all.
+    /// Returns the name of a platform's archives, without suffix.
+    ///
+    /// @param system the value of `os.name`
+    /// @param architecture the value of `os.arch`
+    static String archiveName(String version, String system, String architecture) {
+        var name = system.split(" ", 2)[0].toLowerCase(Locale.ROOT);
+        return "ironwright-%s-%s-%s".formatted(version, name, architecture);
+    }
+
+    /// Builds all packages.
     ///
     /// @param args the folder of the checkout
     public static void main(String[] args) throws IOException, InterruptedException {
-        new Packages(Path.of(args[0])).make();
+        var root = Path.of(args[0]).toAbsolutePath().normalize();
+        if (!new Build(root, System.err).maven("-Pstart,cluster,-lint", "explorer/cluster")) {
+            System.exit(1);
+        }
+        new Packages(root).make();
     }
 
     private void make() throws IOException, InterruptedException {
         delete(packages);
         layOut();
-        zip(packages.resolve("ironwright-%s.zip".formatted(version)));
+        var archive =
+                archiveName(version, System.getProperty("os.name"), System.getProperty("os.arch"));
+        zip(packages.resolve(archive + "-no-runtime.zip"));
         addJava();
-        var system =
-                System.getProperty("os.name").split(" ", 2)[0].toLowerCase(Locale.ROOT)
-                        + "-"
-                        + System.getProperty("os.arch");
-        var archive = "ironwright-%s-%s".formatted(version, system);
         if (WINDOWS) {
             zip(packages.resolve(archive + ".zip"));
         } else {
@@ -90,9 +106,10 @@ public final class Packages {
     private void layOut() throws IOException, InterruptedException {
         copy(sources.resolve("ironwright"), folder.resolve("bin/ironwright"));
         copy(root.resolve("ironwright.cmd"), folder.resolve("bin/ironwright.cmd"));
-        for (var part : List.of("ironwright.jar", "lib", "javafx")) {
+        for (var part : List.of("ironwright.jar", "lib", "javafx", "maven")) {
             copy(built.resolve(part), folder.resolve("app").resolve(part));
         }
+        copy(root.resolve(SPARK_JAR), folder.resolve("app/spark/ironwright-cluster.jar"));
         for (var option :
                 List.of(
                         "start.sh",
@@ -104,6 +121,9 @@ public final class Packages {
         }
         for (var text : List.of("LICENSE", "NOTICE")) {
             copy(root.resolve(text), folder.resolve(text));
+        }
+        for (var file : Documentation.files(root)) {
+            copy(root.resolve(file), folder.resolve(file));
         }
         write("share/man/man1/ironwright.1", "manual");
         write("share/bash-completion/completions/ironwright", "completion", "bash");
@@ -159,6 +179,11 @@ public final class Packages {
         copy(
                 sources.resolve("ironwright.desktop"),
                 tree.resolve("usr/share/applications/ironwright.desktop"));
+        var documentation = Files.createDirectories(tree.resolve("usr/share/doc/ironwright"));
+        for (var part : List.of("course", "docs", "samples", "NOTICE")) {
+            Files.createSymbolicLink(
+                    documentation.resolve(part), Path.of("../../../lib/ironwright", part));
+        }
         run(tree, "gzip", "-n9", "usr/share/man/man1/ironwright.1");
         var bin = Files.createDirectories(tree.resolve("usr/bin"));
         Files.createSymbolicLink(
@@ -190,7 +215,9 @@ public final class Packages {
     private static long size(Path folder) throws IOException {
         try (var files = Files.walk(folder)) {
             long size = 0;
-            for (var file : files.filter(Files::isRegularFile).toList()) {
+            for (var file :
+                    files.filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS))
+                            .toList()) {
                 size += Files.size(file);
             }
             return size;

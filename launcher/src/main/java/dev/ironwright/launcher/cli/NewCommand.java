@@ -49,16 +49,19 @@ final class NewCommand implements Command {
     public ExitCode run(ParsedOptions given, Console console) throws IOException {
         var folder = folder(given.parameter(0).orElseThrow());
         var template = Template.of(given.choice("--template", Template.labels()));
-        var project = new NewProject(name(folder), template, Version.MAVEN);
+        var project = new NewProject(name(folder), template, Version.NUMBER);
         refuseTaken(folder);
         project.writeTo(folder);
         console.say("Written to " + folder + ":");
         project.texts().keySet().forEach(path -> console.say("  " + path));
+        if (project.includesLibraries()) {
+            console.say("  maven-repository/ (Ironwright's libraries)");
+        }
         console.say("");
         console.say("Next:");
         var source = folder.resolve(project.source()).toString();
         console.say("  " + new CommandLineBuilder("check").parameter(source));
-        console.say("  mvn test, in the folder: see README.md for the prerequisites");
+        console.say("  mvn test, in the project's folder and with JDK 25");
         return ExitCode.OK;
     }
 

@@ -6,6 +6,7 @@ import dev.ironwright.invariants.options.Program;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.protocols.internal.Installation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,13 @@ final class Overview {
         lines.add("  ./ironwright list");
         lines.add("  ./ironwright check two-phase-commit");
         lines.add("");
+        Installation.current()
+                .map(Installation::home)
+                .ifPresent(home -> {
+                    lines.add("Manual: " + home.resolve("docs"));
+                    lines.add("Course: " + home.resolve("course"));
+                    lines.add("");
+                });
         lines.add("Exit codes:");
         lines.add("");
         for (var code : ExitCode.values()) {

@@ -1,8 +1,17 @@
 package dev.ironwright.launcher.build;
 
+import static dev.ironwright.launcher.build.Processes.ROOT;
+import static dev.ironwright.launcher.build.Processes.fileNames;
+import static dev.ironwright.launcher.build.Processes.run;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
+import dev.ironwright.invariants.report.Version;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -12,13 +21,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Installs each package outside the checkout, and runs the README's first commands.
+/// Installs each package outside the checkout, and uses it as the manual describes.
 @Tag("long") // because it builds everything anew
 @EnabledOnOs(OS.LINUX)
 class PackagesTest {
@@ -29,11 +37,14 @@ class PackagesTest {
     private static final Map<String, String> NO_JDK =
             Map.of("IRONWRIGHT_JAVA_OPTS", "-XshowSettings:properties");
 
+    /// A local Maven repository that starts without Ironwright's artifacts.
+    @TempDir static Path repository;
+
     @TempDir Path folder;
 
     @BeforeAll
     static void make() throws Exception {
-        run(Path.of("..").toAbsolutePath().normalize(), Map.of(), "./ironwright", "package");
+        run(ROOT, Map.of(), "./ironwright", "package");
     }
 
     @Test
@@ -51,6 +62,9 @@ class PackagesTest {
         for (var text : List.of("man/man1/ironwright.1.gz", "zsh/vendor-completions/_ironwright")) {
             assertTrue(Files.size(place().resolve("usr/share").resolve(text)) > 1000, text);
         }
+        for (var page : List.of("docs/getting-started.md", "course/lock/lab.md")) {
+            assertTrue(Files.exists(place().resolve("usr/share/doc/ironwright/" + page)), page);
+        }
     }
 
     @Test
@@ -61,6 +75,90 @@ class PackagesTest {
         // `jar` unpacks no permissions, as `unzip` does.
         assertTrue(start.toFile().setExecutable(true));
         check(start, Map.of("IRONWRIGHT_JAVA_HOME", jdk));
+    }
+
+    @Test
+    void namesAndJarsHaveOneVersionAndNoticeListsTheLibraries() throws Exception {
+        for (var name : fileNames(PACKAGES)) {
+            assertTrue(
+                    name.matches("ironwright[-_]\\Q" + Version.NUMBER + "\\E(-linux-|_).*"), name);
+        }
+        install();
+        var jars =
+                fileNames(place().resolve("ironwright/app")).stream()
+                        .filter(name -> name.matches(".*-\\d.*\\.jar"))
+                        .toList();
+        assertEquals(List.of(), Notice.shipped().missing(jars));
+        assertEquals(List.of(), Notice.shipped().unused(jars));
+        for (var jar : jars) {
+            assertTrue(
+                    !jar.startsWith("ironwright") || jar.endsWith("-" + Version.NUMBER + ".jar"),
+                    jar);
+        }
+    }
+
+    @Test
+    void aNewProjectPassesItsTestsElsewhereWithoutThePackage() throws Exception {
+        run(place(), Map.of(), install(), "new", "my-lock");
+        var moved = Files.move(place().resolve("my-lock"), place().resolve("100% anderswo"));
+        MoreFiles.deleteRecursively(
+                place().resolve("ironwright"), RecursiveDeleteOption.ALLOW_INSECURE);
+        var output = maven(moved, System.getProperty("java.home"), "test");
+        assertTrue(output.contains("Tests run: 2, Failures: 0, Errors: 0"), output);
+        assertFalse(output.contains("[WARNING]"), output);
+    }
+
+    @Test
+    void aGeneratedProjectBuildsWithThePackagesRuntime() throws Exception {
+        run(place(), Map.of(), install(), "generate", "lock", "--out", "servers");
+        maven(place().resolve("servers"), place() + "/ironwright/runtime", "package");
+        assertTrue(Files.exists(place().resolve("servers/target/lock-1.0-SNAPSHOT.jar")));
+    }
+
+    @Test
+    void theIncludedCourseIsGradedAndCopied() throws Exception {
+        var ironwright = install();
+        var solution = ROOT + "/launcher/src/test/resources/course/lock/HandOver.java";
+        var output = run(place(), Map.of(), ironwright, "grade", "course/lock", solution);
+        assertTrue(output.contains("100 of 100 points"), output);
+        run(place(), Map.of(), ironwright, "course", "copy", ".");
+        output = run(place(), Map.of(), ironwright, "check", "course/claims/handout");
+        assertTrue(output.contains("Holds: all"), output);
+    }
+
+    @Test
+    void aCheckRunsOnTheSparkInSparkHome() throws Exception {
+        var spark = Map.of("SPARK_HOME", ROOT + "/explorer/cluster/target/spark");
+        var output =
+                run(
+                        place(),
+                        spark,
+                        install(),
+                        "check",
+                        "two-phase-commit",
+                        "--cluster",
+                        "local[2]");
+        assertTrue(output.contains("Holds: all 288 states"), output);
+    }
+
+    /// Unpacks the archive with a runtime, and returns its command.
+    private String install() throws Exception {
+        run(place(), Map.of(), "tar", "-xzf", file(".tar.gz"));
+        return place().resolve("ironwright/bin/ironwright").toString();
+    }
+
+    /// Third-party artifacts come from the user's local repository if they are there. It cannot
+    /// supply ours, because a new project's version has a digest.
+    private static String maven(Path project, String javaHome, String goal) throws Exception {
+        return run(
+                project,
+                Map.of("IRONWRIGHT_JAVA_HOME", javaHome),
+                ROOT + "/mvnw",
+                "-B",
+                "-ntp",
+                "-Dmaven.repo.local=" + repository,
+                "-Dmaven.repo.local.tail=" + System.getProperty("user.home") + "/.m2/repository",
+                goal);
     }
 
     private Path place() throws IOException {
@@ -81,18 +179,5 @@ class PackagesTest {
         assertTrue(said.contains("Holds: all 288 states"), said);
         assertFalse(said.contains("./ironwright"), said);
         return said;
-    }
-
-    private static String run(Path folder, Map<String, String> environment, String... command)
-            throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().keySet().removeAll(List.of("JAVA_HOME", "JAVA_TOOL_OPTIONS"));
-        builder.environment().putAll(environment);
-        var process = builder.redirectErrorStream(true).start();
-        try (var out = process.inputReader(StandardCharsets.UTF_8)) {
-            var said = String.join("\n", out.lines().toList());
-            assertEquals(0, process.waitFor(), said);
-            return said;
-        }
     }
 }

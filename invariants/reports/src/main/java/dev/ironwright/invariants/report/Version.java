@@ -7,10 +7,8 @@ import java.util.jar.Manifest;
 /// The version of Ironwright and the commit from which it was built.
 public final class Version {
 
+    /// The version of the program, its packages and its Maven artifacts.
     public static final String NUMBER = "0.1.0";
-
-    /// The version of the libraries in a Maven repository.
-    public static final String MAVEN = NUMBER + "-SNAPSHOT";
 
     private Version() {}
 

@@ -13,6 +13,6 @@ class VersionTest {
     @Test
     void theVersionIsThatOfTheBuild() throws IOException {
         var pom = Files.readString(Path.of("..", "..", "pom.xml"));
-        assertTrue(pom.contains("<version>" + Version.MAVEN + "</version>"));
+        assertTrue(pom.contains("<version>" + Version.NUMBER + "</version>"));
     }
 }

@@ -7,6 +7,7 @@ import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.protocols.internal.JavaCommand;
 
 import java.io.File;
@@ -20,7 +21,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Runs a `--cluster` command in a child JVM that has Apache Spark on its class path. The
-/// default build excludes Spark, so it is downloaded on first use.
+/// default build excludes Spark: a checkout downloads it on first use, and a package uses
+/// `SPARK_HOME`.
 public final class ClusterProcess {
 
     private static final String MODULE = "explorer/cluster";
@@ -77,20 +79,10 @@ public final class ClusterProcess {
         return run(command, given, given);
     }
 
-    /// Runs a command that resumes a search in the child JVM.
-    ///
     /// @param effective the given options and those that a checkpoint has saved
     public ExitCode run(String command, ParsedOptions given, ParsedOptions effective) {
-        var root = checkout();
-        if (!Files.exists(root.resolve(MODULE).resolve("pom.xml"))) {
-            throw Failure.refused(
-                    "--cluster requires Apache Spark, which this installation"
-                            + " does not include",
-                    "Use a checkout, or spark-submit: see docs/spark.md.");
-        }
         try {
-            build(root);
-            return start(root, command, given, effective);
+            return start(spark(), command, given, effective);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -99,12 +91,20 @@ public final class ClusterProcess {
         }
     }
 
-    /// The folder of the checkout that this runs in, when it does: its jar is in `launcher/target/ironwright`.
-    private static Path checkout() {
-        return Path.of(System.getProperty("java.class.path"))
-                .toAbsolutePath()
-                .resolve("../../../..")
-                .normalize();
+    private SparkInstallation spark() throws IOException, InterruptedException {
+        var installation =
+                Installation.current()
+                        .orElseThrow(() ->
+                                Failure.refused(
+                                        "--cluster requires Apache Spark, which is not on"
+                                                + " the class path",
+                                        "Use a package or a checkout: see docs/spark.md."));
+        if (installation.isPackage()) {
+            return SparkInstallation.ofPackage(installation, System.getenv());
+        }
+        build(installation.home());
+        var home = installation.home().resolve(MODULE).resolve("target/spark");
+        return new SparkInstallation(home, home.resolve(JAR));
     }
 
     /// Builds the module when it is older than what this process runs.
@@ -149,18 +149,19 @@ public final class ClusterProcess {
     }
 
     /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
-    static List<String> classPath(Path spark, Map<String, String> environment) {
+    static List<String> classPath(SparkInstallation installation, Map<String, String> environment) {
+        var spark = installation.home();
         // A Windows path cannot contain the wildcard.
         var jars = spark.resolve("jars") + spark.getFileSystem().getSeparator() + "*";
         return Stream.concat(
-                        Stream.of(spark.resolve(JAR).toString(), jars),
+                        Stream.of(installation.jar().toString(), jars),
                         Stream.ofNullable(environment.get("HADOOP_CONF_DIR")))
                 .toList();
     }
 
-    private ExitCode start(Path root, String command, ParsedOptions given, ParsedOptions effective)
+    private ExitCode start(
+            SparkInstallation spark, String command, ParsedOptions given, ParsedOptions effective)
             throws IOException, InterruptedException {
-        var spark = root.resolve(MODULE).resolve("target/spark");
         var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(effective)));
         OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
         options.add("--sun-misc-unsafe-memory-access=allow");
@@ -170,7 +171,7 @@ public final class ClusterProcess {
         var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
         var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(words).inheritIO();
-        process.environment().putIfAbsent("SPARK_HOME", spark.toString());
+        process.environment().putIfAbsent("SPARK_HOME", spark.home().toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
         if (effective.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
             process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");

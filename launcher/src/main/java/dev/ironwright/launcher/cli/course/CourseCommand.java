@@ -20,18 +20,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The `course pack` command, which packages a course exercise for students.
+/// The `course` command, which copies the included course or packages a lab for students.
 public final class CourseCommand implements Command {
 
     private static final String PACK = "pack";
+    private static final String COPY = "copy";
     private static final String TO = "--to";
     private static final String PROGRAM = "--program";
 
     @Override
     public CommandSpec spec() {
         return Options.spec(
-                        "Packages a lab for students: lab.md, the handout without its"
-                                + " solutions, and the public levels.",
+                        "Copies the included course, or packages a lab for students.",
                         Options.list(
                                 Options.value(
                                         TO,
@@ -46,26 +46,60 @@ public final class CourseCommand implements Command {
                                         "built by ./ironwright package"),
                                 OutputFile.forceOption()),
                         List.of(
+                                "course copy teaching",
                                 "course pack course/lock",
                                 "course pack course/lock --to lock.zip --force",
                                 "course pack course/lock --program"
                                         + " ironwright-0.1.0-linux-amd64.tar.gz"))
                 .addPositional(
-                        Options.parameter(0, "1", "pack", "the subcommand; only pack is available"))
+                        Options.parameter(
+                                0,
+                                "1",
+                                "copy|pack",
+                                "copy: writes the course and the manual to FOLDER;",
+                                "pack: archives lab.md, the handout without its solutions,",
+                                "and the public levels"))
                 .addPositional(
                         Options.parameter(
-                                1, "1", "LAB", "a folder with lab.json, lab.md and handout/"));
+                                1,
+                                "1",
+                                "FOLDER",
+                                "copy: the destination;",
+                                "pack: a lab, with lab.json, lab.md and handout/"));
     }
 
     @Override
     public ExitCode run(ParsedOptions given, Console console) throws IOException {
         var action = given.parameter(0).orElseThrow();
-        if (!action.equals(PACK)) {
-            throw Failure.refused(
-                    "unknown course subcommand: " + action, "Use ./ironwright course pack LAB.");
+        return switch (action) {
+            case COPY -> copy(given, console);
+            case PACK -> pack(given, console);
+            default ->
+                    throw Failure.refused(
+                            "unknown course subcommand: " + action,
+                            "Use ./ironwright course pack LAB, or course copy FOLDER.");
+        };
+    }
+
+    private static ExitCode copy(ParsedOptions given, Console console) throws IOException {
+        if (given.has(TO) || given.has(PROGRAM) || OutputFile.isForced(given)) {
+            throw Failure.refused("course copy takes no options", "Specify only the folder.");
         }
+        var folder = Path.of(given.parameter(1).orElseThrow());
+        ShippedCourse.find()
+                .orElseThrow(() ->
+                        Failure.refused(
+                                "this copy of Ironwright does not include the course",
+                                "Use a package or a checkout."))
+                .copyTo(folder);
+        console.say("Copied the course and the manual to " + folder + ".");
+        console.say("Start with course/README.md, and run the lessons' commands in that folder.");
+        return ExitCode.OK;
+    }
+
+    private static ExitCode pack(ParsedOptions given, Console console) throws IOException {
         try {
-            var lab = Lab.read(Path.of(given.parameter(1).orElseThrow()));
+            var lab = Lab.read(ShippedCourse.lab(given.parameter(1).orElseThrow()));
             var name = String.valueOf(lab.folder().normalize().getFileName());
             var file = file(given, name);
             var program = given.text(PROGRAM).map(CourseCommand::archive);

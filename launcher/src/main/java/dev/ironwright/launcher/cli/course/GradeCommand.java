@@ -70,7 +70,8 @@ public final class GradeCommand implements Command {
                                 0,
                                 "1",
                                 "LAB",
-                                "a folder with lab.json, or an unpacked student archive"))
+                                "a folder with lab.json, an unpacked student archive, or a",
+                                "lab of the included course, such as course/lock"))
                 .addPositional(
                         Options.parameter(
                                 1,
@@ -88,7 +89,7 @@ public final class GradeCommand implements Command {
                     "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
         }
         try {
-            var lab = Lab.read(Path.of(given.parameter(0).orElseThrow()));
+            var lab = Lab.read(ShippedCourse.lab(given.parameter(0).orElseThrow()));
             return given.has(ALL) ? all(lab, given, console) : one(lab, given, console);
         } catch (LabException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));

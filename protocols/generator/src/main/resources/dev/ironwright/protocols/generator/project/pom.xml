@@ -14,6 +14,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
+  <repositories>
+    <!-- Ironwright's libraries are part of this project. -->
+    <repository>
+      <id>ironwright</id>
+      <url>${project.baseUri}maven-repository</url>
+    </repository>
+  </repositories>
+
   <dependencies>
     <dependency>
       <groupId>dev.ironwright</groupId>

@@ -1,0 +1,41 @@
+package dev.ironwright.launcher.cli.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.launcher.cli.common.Failure;
+import dev.ironwright.protocols.internal.Installation;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+class SparkInstallationTest {
+
+    @TempDir Path folder;
+
+    @Test
+    void aPackageUsesItsOwnJarWithTheUsersSpark() throws IOException {
+        var spark = Files.createDirectories(folder.resolve("spark/jars")).getParent();
+        assertEquals(
+                new SparkInstallation(spark, folder.resolve("app/spark/ironwright-cluster.jar")),
+                find(Map.of("SPARK_HOME", spark.toString())));
+    }
+
+    @Test
+    void aMissingSparkIsExplained() {
+        var unset = assertThrows(Failure.class, () -> find(Map.of()));
+        assertTrue(unset.getMessage().endsWith("SPARK_HOME is not set"), unset::getMessage);
+        var wrong = assertThrows(Failure.class, () -> find(Map.of("SPARK_HOME", "" + folder)));
+        assertTrue(wrong.getMessage().endsWith("no jars folder: " + folder), wrong::getMessage);
+    }
+
+    private SparkInstallation find(Map<String, String> environment) {
+        return SparkInstallation.ofPackage(new Installation(folder.resolve("app")), environment);
+    }
+}
