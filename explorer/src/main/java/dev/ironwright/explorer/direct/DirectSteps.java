@@ -90,8 +90,8 @@ public final class DirectSteps {
     /// Evaluates the actions of a source, and collects their transitions in the order of its row.
     ///
     /// @param acting the index of the acting host, or -1
-    /// @throws MistakeException if an action fails
-    /// @throws PlainHash.NotPlainException if a value for a direct slot is not plain
+    /// @throws dev.ironwright.protocols.model.MistakeException if an action fails
+    /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a direct slot is not plain
     /// @throws MalformedOutcomeException if an outcome is not valid for its action
     public void evaluate(StepInput input, int acting, int[] from) {
         state = from;

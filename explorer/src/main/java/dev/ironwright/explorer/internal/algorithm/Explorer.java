@@ -21,7 +21,7 @@ public final class Explorer {
     /// Explores the reachable states until none is left, a violation is found or a limit is
     /// reached.
     ///
-    /// Model code runs on worker threads. An error in it yields [Verdict.Failed], not an
+    /// Model code runs on worker threads. An error in it yields `Verdict.Failed`, not an
     /// exception.
     ///
     /// @param tables the transition tables, shared with the monitor

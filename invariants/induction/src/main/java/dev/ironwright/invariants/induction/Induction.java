@@ -31,7 +31,7 @@ public final class Induction {
     ///
     /// When the time is over or the control says stop, this returns what was decided until then.
     ///
-    /// @throws InductionException when a type has no domain or too many values, or the model uses what
+    /// @throws dev.ironwright.invariants.induction.domain.InductionException when a type has no domain or too many values, or the model uses what
     ///     induction does not look at, and so nothing can be decided
     /// @throws dev.ironwright.protocols.model.MistakeException when code of the model does not return
     /// @throws IllegalArgumentException when there is no such claim
