@@ -50,6 +50,7 @@ ironwright_find_jdk() {
     /usr/lib/jvm/* \
     /opt/* \
     /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+    /home/linuxbrew/.linuxbrew/opt/openjdk*/libexec \
     /Library/Java/JavaVirtualMachines/*/Contents/Home \
     "$ironwright_home"/Library/Java/JavaVirtualMachines/*/Contents/Home \
     "$ironwright_home"/.local/share/mise/installs/java/* \

@@ -28,8 +28,9 @@ release:
     draft: true
     changelog: {formatted: ALWAYS}
 
+# There is no JBang recipe, because it would need the launcher on Maven Central.
 distributions:
-  # Includes a Java runtime. There is no JBang recipe, because it would need the launcher on Maven Central.
+  # Includes a Java runtime.
   ironwright:
     type: JLINK
     executable: {name: ironwright, windowsExtension: cmd}
@@ -37,15 +38,26 @@ distributions:
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-linux-amd64.tar.gz", platform: linux-x86_64}
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-mac-aarch64.tar.gz", platform: osx-aarch_64}
       - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-windows-amd64.zip", platform: windows-x86_64}
-    brew: {active: RELEASE, formulaName: ironwright, multiPlatform: true}
     # winget links programs only, not start scripts.
     scoop: {active: RELEASE}
-    sdkman: {active: RELEASE, consumerKey: "{{Env.SDKMAN_KEY}}", consumerToken: "{{Env.SDKMAN_TOKEN}}"}
+
+  # Requires an installed JDK 25. JReleaser's Homebrew and SDKMAN packagers ignore archives other than zips.
+  ironwright-jdk:
+    # With JAVA_BINARY, the formula would have one download for all platforms.
+    type: BINARY
+    executable: {name: ironwright, windowsExtension: cmd}
+    artifacts:
+      - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-linux-amd64-no-runtime.zip", platform: linux-x86_64}
+      - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-mac-aarch64-no-runtime.zip", platform: osx-aarch_64}
+      - {path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-windows-amd64-no-runtime.zip", platform: windows-x86_64}
+    brew: {active: RELEASE, formulaName: ironwright, multiPlatform: true, dependencies: {"openjdk@25": "null"}}
+    sdkman:
+      active: RELEASE
+      candidate: ironwright
+      consumerKey: "{{Env.SDKMAN_KEY}}"
+      consumerToken: "{{Env.SDKMAN_TOKEN}}"
 
 # Attached to the release, without a recipe.
 files:
   artifacts:
-    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-linux-amd64-no-runtime.zip"
-    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-mac-aarch64-no-runtime.zip"
-    - path: "{{Env.PACKAGES}}/ironwright-{{projectVersion}}-windows-amd64-no-runtime.zip"
     - path: "{{Env.PACKAGES}}/ironwright_{{projectVersion}}_amd64.deb"

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.build;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static dev.ironwright.launcher.build.Processes.ROOT;
 import static dev.ironwright.launcher.build.Processes.fileNames;
 import static dev.ironwright.launcher.build.Processes.run;
@@ -101,11 +102,12 @@ class ReleaseTest {
         var environment = new HashMap<>(JDK);
         environment.put("PACKAGES", packages.toString());
         run(checkout, environment, ".ci/recipes");
-        var prepared = checkout.resolve("target/jreleaser/prepare/ironwright");
-        assertEquals(Set.of("brew", "scoop"), Set.of(prepared.toFile().list()));
-        var scoop = Files.readString(prepared.resolve("scoop/manifest.json"));
+        var prepared = checkout.resolve("target/jreleaser/prepare");
+        var scoop = Files.readString(prepared.resolve("ironwright/scoop/bucket/ironwright.json"));
         assertTrue(scoop.contains("\"extract_dir\": \"ironwright\""), scoop);
-        var recipes = scoop + Files.readString(prepared.resolve("brew/Formula/formula.rb"));
+        var brew = Files.readString(prepared.resolve("ironwright-jdk/brew/Formula/ironwright.rb"));
+        assertFalse(fileNames(prepared).contains("jbang-catalog.json"));
+        var recipes = scoop + brew;
         var downloads =
                 matches("/releases/download/v\\Q" + Version.NUMBER + "\\E/([^\"]+)", recipes);
         assertEquals(3, Set.copyOf(downloads).size(), recipes);
