@@ -1,5 +1,6 @@
 package dev.ironwright.launcher.cli.check;
 
+import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -7,7 +8,6 @@ import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
-import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.protocols.internal.JavaCommand;
 
 import java.io.File;
@@ -79,10 +79,12 @@ public final class ClusterProcess {
         return run(command, given, given);
     }
 
+    /// Runs a command that resumes a search in the child JVM.
+    ///
     /// @param effective the given options and those that a checkpoint has saved
     public ExitCode run(String command, ParsedOptions given, ParsedOptions effective) {
         try {
-            return start(spark(), command, given, effective);
+            return start(sparkHome(), command, given, effective);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -91,20 +93,20 @@ public final class ClusterProcess {
         }
     }
 
-    private SparkInstallation spark() throws IOException, InterruptedException {
-        var installation =
-                Installation.current()
-                        .orElseThrow(() ->
-                                Failure.refused(
-                                        "--cluster requires Apache Spark, which is not on"
-                                                + " the class path",
-                                        "Use a package or a checkout: see docs/spark.md."));
-        if (installation.isPackage()) {
-            return SparkInstallation.ofPackage(installation, System.getenv());
+    /// Returns the folder with Spark's `jars`. A checkout builds it if necessary.
+    private Path sparkHome() throws IOException, InterruptedException {
+        var packaged = PackagedSpark.find();
+        if (packaged.isPresent()) {
+            return packaged.get().home(System.getenv());
         }
-        build(installation.home());
-        var home = installation.home().resolve(MODULE).resolve("target/spark");
-        return new SparkInstallation(home, home.resolve(JAR));
+        var checkout = Installation.current().map(Installation::home);
+        if (checkout.isEmpty()) {
+            throw Failure.refused(
+                    "--cluster requires Apache Spark, which is not on the class path",
+                    "Use a package or a checkout: see docs/spark.md.");
+        }
+        build(checkout.get());
+        return checkout.get().resolve(MODULE).resolve("target/spark");
     }
 
     /// Builds the module when it is older than what this process runs.
@@ -149,18 +151,17 @@ public final class ClusterProcess {
     }
 
     /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
-    static List<String> classPath(SparkInstallation installation, Map<String, String> environment) {
-        var spark = installation.home();
+    static List<String> classPath(Path spark, Map<String, String> environment) {
+        var jar = PackagedSpark.find().map(PackagedSpark::jar).orElseGet(() -> spark.resolve(JAR));
         // A Windows path cannot contain the wildcard.
         var jars = spark.resolve("jars") + spark.getFileSystem().getSeparator() + "*";
         return Stream.concat(
-                        Stream.of(installation.jar().toString(), jars),
+                        Stream.of(jar.toString(), jars),
                         Stream.ofNullable(environment.get("HADOOP_CONF_DIR")))
                 .toList();
     }
 
-    private ExitCode start(
-            SparkInstallation spark, String command, ParsedOptions given, ParsedOptions effective)
+    private ExitCode start(Path spark, String command, ParsedOptions given, ParsedOptions effective)
             throws IOException, InterruptedException {
         var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(effective)));
         OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
@@ -171,7 +172,7 @@ public final class ClusterProcess {
         var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
         var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(words).inheritIO();
-        process.environment().putIfAbsent("SPARK_HOME", spark.home().toString());
+        process.environment().putIfAbsent("SPARK_HOME", spark.toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
         if (effective.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
             process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");

@@ -15,16 +15,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-class SparkInstallationTest {
+class PackagedSparkTest {
 
     @TempDir Path folder;
 
     @Test
     void aPackageUsesItsOwnJarWithTheUsersSpark() throws IOException {
         var spark = Files.createDirectories(folder.resolve("spark/jars")).getParent();
-        assertEquals(
-                new SparkInstallation(spark, folder.resolve("app/spark/ironwright-cluster.jar")),
-                find(Map.of("SPARK_HOME", spark.toString())));
+        assertEquals(spark, find(Map.of("SPARK_HOME", spark.toString())));
+        assertEquals(folder.resolve("app/spark/ironwright-cluster.jar"), packaged().jar());
     }
 
     @Test
@@ -35,7 +34,11 @@ class SparkInstallationTest {
         assertTrue(wrong.getMessage().endsWith("no jars folder: " + folder), wrong::getMessage);
     }
 
-    private SparkInstallation find(Map<String, String> environment) {
-        return SparkInstallation.ofPackage(new Installation(folder.resolve("app")), environment);
+    private PackagedSpark packaged() {
+        return new PackagedSpark(new Installation(folder.resolve("app")));
+    }
+
+    private Path find(Map<String, String> environment) {
+        return packaged().home(environment);
     }
 }
