@@ -100,7 +100,7 @@ class PackagesTest {
     @Test
     void aNewProjectPassesItsTestsElsewhereWithoutThePackage() throws Exception {
         run(place(), Map.of(), install(), "new", "my-lock");
-        var moved = Files.move(place().resolve("my-lock"), place().resolve("100% anderswo"));
+        var moved = Files.move(place().resolve("my-lock"), place().resolve("another machine"));
         MoreFiles.deleteRecursively(
                 place().resolve("ironwright"), RecursiveDeleteOption.ALLOW_INSECURE);
         var output = maven(moved, System.getProperty("java.home"), "test");

@@ -18,7 +18,7 @@
     <!-- Ironwright's libraries are part of this project. -->
     <repository>
       <id>ironwright</id>
-      <url>${project.baseUri}maven-repository</url>
+      <url>file://${project.basedir}/maven-repository</url>
     </repository>
   </repositories>
 
