@@ -85,7 +85,7 @@ class JUnitTraceCommandTest {
                 write(
                         folder.resolve("elsewhere/Steps.java"),
                         "package lib; public class Steps { public static int next(int n) { return n"
-                            + " + 1; } }"));
+                                + " + 1; } }"));
         var classPath = String.join(File.pathSeparator, "" + classes, "" + library, CLASS_PATH);
         compile(
                 classes,

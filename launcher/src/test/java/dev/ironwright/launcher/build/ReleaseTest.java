@@ -1,11 +1,11 @@
 package dev.ironwright.launcher.build;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static dev.ironwright.launcher.build.Processes.ROOT;
 import static dev.ironwright.launcher.build.Processes.fileNames;
 import static dev.ironwright.launcher.build.Processes.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.report.Version;

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher.cli.check;
 
-import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.explorer.cluster.ClusterProvider;
 import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.launcher.cli.common.ExitCode;
@@ -8,6 +7,7 @@ import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
+import dev.ironwright.protocols.internal.Installation;
 import dev.ironwright.protocols.internal.JavaCommand;
 
 import java.io.File;
