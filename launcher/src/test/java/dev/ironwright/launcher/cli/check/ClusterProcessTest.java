@@ -16,7 +16,8 @@ class ClusterProcessTest {
     @Test
     void theClassPathIsValidOnWindowsAndIncludesTheHadoopConfiguration() throws IOException {
         try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
-            var spark = windows.getPath("C:\\spark");
+            var home = windows.getPath("C:\\spark");
+            var spark = new SparkInstallation(home, home.resolve("ironwright/ironwright-cluster.jar"));
             assertEquals(
                     List.of(
                             "C:\\spark\\ironwright\\ironwright-cluster.jar",
