@@ -78,6 +78,7 @@
     <netty.version>4.2.21.Final</netty.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <pdfbox.graphics2d.version>3.0.5</pdfbox.graphics2d.version>
+    <sat4j.version>2.3.6</sat4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <richtextfx.version>0.11.7</richtextfx.version>

@@ -13,7 +13,7 @@
 
   <artifactId>ironwright-induction</artifactId>
   <name>Ironwright induction</name>
-  <description>Checks that invariants are inductive</description>
+  <description>Checks and infers inductive invariants</description>
 
   <dependencies>
     <dependency>
@@ -23,6 +23,11 @@
     <dependency>
       <groupId>org.choco-solver</groupId>
       <artifactId>choco-solver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.sat4j</groupId>
+      <artifactId>org.ow2.sat4j.core</artifactId>
+      <version>${sat4j.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>

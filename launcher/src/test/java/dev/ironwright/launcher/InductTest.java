@@ -62,6 +62,36 @@ class InductTest {
     }
 
     @Test
+    void aRefinementIsDecidedOrReportedAsNotChecked() {
+        var json = induct(proof("--format", "json")).json();
+        assertEquals(
+                "[{\"refinement\":\"HistoryOfHolders\",\"answer\":\"holds\"}]",
+                json.get("refinements").toString());
+        assertEquals(
+                "[\"HolderIsLast\"]",
+                json.getAsJsonObject("needs").get("TransferIsHistory").toString());
+        var alone = induct("--invariant", "MutualExclusion");
+        assertTrue(
+                alone.out().contains("refinement HistoryOfHolders was not checked"), alone.out());
+        var weak =
+                Run.of(
+                        "induct",
+                        "two-phase-commit",
+                        "--property",
+                        "RefinesTransactionCommit",
+                        "--format",
+                        "json");
+        assertEquals(
+                "broken",
+                weak.json()
+                        .getAsJsonArray("implications")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("answer")
+                        .getAsString());
+    }
+
+    @Test
     void aCounterexampleHasTwoStatesALabelAndASkeleton() {
         var run = induct("--invariant", "MutualExclusion", "--format", "json");
         assertEquals(16, run.exit(), run.out() + run.err());
@@ -163,7 +193,7 @@ class InductTest {
     @CsvSource(
             textBlock =
                     """
-                    paxos-votes, Agreement, needs a finite domain
+                    paxos-votes, Agreement, Choose smaller bounds
                     lock, Nothing, no such claim
                     lock, EpochGrows, only state invariants
                     """)
@@ -218,7 +248,9 @@ class InductTest {
         assertEquals(16, first.exit(), first.out() + first.err());
         var skeleton =
                 broken(first).getAsJsonObject("counterexample").get("skeleton").getAsString();
-        assertTrue(skeleton.contains("record TakeKeepsOneHas("), skeleton);
+        assertTrue(
+                skeleton.contains("record PassImpliesNotHas(At<Host> host, Packet<Pass> pass)"),
+                skeleton);
         Files.writeString(file, TOKEN.replace("record Stop()", skeleton + "\nrecord Stop()"));
         var check = Run.of("check", file.toString(), "--workers", "1");
         assertEquals(0, check.exit(), skeleton + check.out() + check.err());

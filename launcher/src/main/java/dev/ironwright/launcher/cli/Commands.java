@@ -6,6 +6,7 @@ import dev.ironwright.invariants.report.Version;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.launcher.cli.analysis.EstimateCommand;
 import dev.ironwright.launcher.cli.analysis.InductCommand;
+import dev.ironwright.launcher.cli.analysis.InferCommand;
 import dev.ironwright.launcher.cli.analysis.MutateCommand;
 import dev.ironwright.launcher.cli.analysis.SimulateCommand;
 import dev.ironwright.launcher.cli.analysis.StatesCommand;
@@ -57,6 +58,7 @@ public final class Commands {
                     .put("estimate", EstimateCommand::new)
                     .put("mutate", MutateCommand::new)
                     .put("induct", InductCommand::new)
+                    .put("infer", InferCommand::new)
                     .put("trace", TraceCommand::new)
                     .put("states", StatesCommand::new)
                     .put("reduce", ReduceCommand::new)

@@ -13,6 +13,7 @@ import dev.ironwright.invariants.induction.PacketCopyBound;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.itf.ItfValues;
 import dev.ironwright.invariants.itf.Origin;
@@ -21,10 +22,12 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.Instance;
 
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Builds the output of `induct --format json`.
@@ -52,9 +55,17 @@ public final class InductionJson {
         json.addProperty("why", why);
         json.add("sizes", new JsonObject());
         json.addProperty("typeCorrectStates", "0");
-        for (var key : List.of("initiation", "matrix", "implications", "copies")) {
+        for (var key :
+                List.of(
+                        "initiation",
+                        "matrix",
+                        "implications",
+                        "copies",
+                        "domains",
+                        "refinements")) {
             json.add(key, new JsonArray());
         }
+        json.add("needs", new JsonObject());
         json.addProperty("problems", 0);
         json.addProperty("seconds", CheckJson.seconds(elapsed));
         return json;
@@ -74,12 +85,15 @@ public final class InductionJson {
         json.add("matrix", array(report.matrix(), this::consecution));
         json.add("implications", array(report.implications(), this::implication));
         json.add("copies", array(report.copies(), InductionJson::copies));
+        json.add("domains", domains(report.domains()));
+        json.add("needs", needs(report.needs()));
+        json.add("refinements", array(report.refinements().entrySet(), this::refinement));
         json.addProperty("problems", report.problems());
         json.addProperty("seconds", CheckJson.seconds(report.elapsed()));
         return json;
     }
 
-    private static <T> JsonArray array(
+    static <T> JsonArray array(
             Collection<T> all, java.util.function.Function<T, JsonElement> element) {
         var array = new JsonArray();
         all.forEach(each -> array.add(element.apply(each)));
@@ -170,7 +184,6 @@ public final class InductionJson {
                 json.add("packet", ItfValues.json(Trees.of(packet)));
                 json.add("any", array(any.stream().sorted().toList(), JsonPrimitive::new));
             }
-            case RelevantPart.Missing(long candidates) -> json.addProperty("missing", candidates);
         }
         return json;
     }
@@ -182,16 +195,46 @@ public final class InductionJson {
         return json;
     }
 
+    private JsonObject refinement(Map.Entry<String, InductionAnswer> each) {
+        var json = new JsonObject();
+        json.addProperty("refinement", each.getKey());
+        answer(json, each.getValue(), each.getKey());
+        return json;
+    }
+
+    static JsonArray domains(List<FieldDomain> domains) {
+        return array(
+                domains,
+                domain -> {
+                    var json = new JsonObject();
+                    json.addProperty("field", domain.field());
+                    json.addProperty("values", domain.values());
+                    json.addProperty("restricted", domain.restricted());
+                    return json;
+                });
+    }
+
+    static JsonObject needs(Map<String, List<String>> needs) {
+        var json = new JsonObject();
+        needs.forEach((name, others) -> json.add(name, array(others, JsonPrimitive::new)));
+        return json;
+    }
+
     private JsonObject itf(Trace trace, String claim) {
+        return itf(model, report.instance(), report.verdict(), trace, claim);
+    }
+
+    static JsonObject itf(
+            String model, Instance instance, String verdict, Trace trace, String claim) {
         var origin =
                 new Origin(
                         model,
                         Optional.empty(),
-                        ModelWords.bounds(report.instance()),
-                        report.instance().setup().network(),
-                        report.verdict(),
+                        ModelWords.bounds(instance),
+                        instance.setup().network(),
+                        verdict,
                         Optional.of(claim),
-                        Loader.classPath(report.instance().model()));
-        return ItfTrace.json(origin, TraceTree.of(trace, report.instance()));
+                        Loader.classPath(instance.model()));
+        return ItfTrace.json(origin, TraceTree.of(trace, instance));
     }
 }

@@ -153,7 +153,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("dev.ironwright.invariants.induction..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.chocosolver..")
+                .resideInAnyPackage("org.chocosolver..", "org.sat4j..")
                 .because(
                         "the solver must stay replaceable: ask invariants.induction for the answer")
                 .allowEmptyShould(allEmpty())

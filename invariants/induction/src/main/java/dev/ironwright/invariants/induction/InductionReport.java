@@ -1,6 +1,9 @@
 package dev.ironwright.invariants.induction;
 
+import com.google.common.collect.ImmutableMap;
+
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.Size;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.Instance;
@@ -25,6 +28,10 @@ import java.util.stream.Stream;
 /// @param matrix whether each action preserves each invariant, in the order of the request
 /// @param implications whether the invariants imply each property
 /// @param copies on a non-duplicating network, the bound on identical packets by message type
+/// @param domains the domains that were derived from exploration or restricted
+/// @param needs for each preserved invariant, a minimal set of others that its proof assumes
+/// @param refinements whether the invariants imply each refinement that was not requested as a
+///   property; these results do not affect the verdict
 /// @param problems the number of solver calls
 /// @param cancelled whether the check was cancelled
 public record InductionReport(
@@ -35,6 +42,9 @@ public record InductionReport(
         List<Consecution> matrix,
         List<Implication> implications,
         List<PacketCopyBound> copies,
+        List<FieldDomain> domains,
+        Map<String, List<String>> needs,
+        Map<String, InductionAnswer> refinements,
         long problems,
         Duration elapsed,
         boolean cancelled) {
@@ -48,6 +58,9 @@ public record InductionReport(
         matrix = List.copyOf(matrix);
         implications = List.copyOf(implications);
         copies = List.copyOf(copies);
+        domains = List.copyOf(domains);
+        needs = ImmutableMap.copyOf(needs);
+        refinements = ImmutableMap.copyOf(refinements);
     }
 
     /// The result of checking that an invariant holds in every initial state.
@@ -72,7 +85,7 @@ public record InductionReport(
     /// The result of checking that an action preserves an invariant, assuming that all
     /// invariants hold before the step.
     ///
-    /// @param cases the number of candidate violations examined
+    /// @param cases the number of the action's transitions from type-correct states
     public record Consecution(
             String invariant, String action, InductionAnswer answer, long cases, Duration time) {}
 

@@ -4,16 +4,20 @@ import dev.ironwright.invariants.induction.InductionReport.Consecution;
 import dev.ironwright.invariants.induction.InductionReport.Implication;
 import dev.ironwright.invariants.induction.InductionReport.Initiation;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.Size;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.moves.Moves;
-import dev.ironwright.invariants.induction.solver.CaseSearch;
+import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
 
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +33,9 @@ final class InductionResults {
     private List<PacketCopyBound> copies = List.of();
     private List<Size> sizes = List.of();
     private BigInteger states = BigInteger.ZERO;
+    private List<FieldDomain> domains = List.of();
+    private final Map<String, List<String>> needs = new LinkedHashMap<>();
+    private final Map<String, InductionAnswer> refinements = new LinkedHashMap<>();
     private long problems;
 
     /// The result of one proof obligation, with the number of cases examined and the time
@@ -46,12 +53,8 @@ final class InductionResults {
 
     /// Everything that is asked, in the order of reports.
     List<ClaimQuery> asks() {
-        var actions = new ArrayList<String>();
-        instance.model().actions().forEach(action -> actions.add(action.name()));
-        if (instance.setup().network().loses()) {
-            actions.add(Moves.LOSS);
-        }
-        var rows = new ArrayList<>(question.invariants());
+        var actions = Moves.actions(instance);
+        var rows = new LinkedHashSet<>(question.invariants());
         rows.add(InductionReport.TYPES);
         var all = new ArrayList<ClaimQuery>();
         rows.forEach(row ->
@@ -67,17 +70,56 @@ final class InductionResults {
     synchronized void tell(StateSpace space) {
         sizes = space.sizes();
         states = space.states();
+        domains = space.derived();
     }
 
-    synchronized void tell(List<PacketCopyBound> all) {
+    synchronized void tell(List<PacketCopyBound> all, long solverCalls) {
         copies = all;
+        problems = solverCalls;
     }
 
-    /// Adds to what was spent on a question.
-    synchronized void spent(ClaimQuery ask, CaseSearch search, Duration time) {
-        problems += search.problems();
-        var sofar = told.getOrDefault(ask, Told.NOTHING);
-        told.put(ask, new Told(sofar.answer, search.cases(), sofar.time.plus(time)));
+    /// Lists the model's refinements that were not requested as not checked.
+    synchronized void expectRefinements(Model whole) {
+        for (var claim : whole.claims()) {
+            if (claim.is(Refinement.class) && !question.properties().contains(claim.name())) {
+                var why =
+                        instance.model().claim(claim.name()).isPresent()
+                                ? "it is checked only after the invariants are shown to be"
+                                        + " inductive"
+                                : "it reads ghost variables that the invariants do not mention";
+                refinements.put(claim.name(), new InductionAnswer.Unknown(why));
+            }
+        }
+    }
+
+    synchronized void refines(String refinement, InductionAnswer answer) {
+        refinements.put(refinement, answer);
+    }
+
+    synchronized void needs(String invariant, List<String> others) {
+        needs.put(invariant, others);
+    }
+
+    synchronized boolean isDecided(ClaimQuery ask) {
+        return !told.getOrDefault(ask, Told.NOTHING).answer.equals(Told.NOTHING.answer);
+    }
+
+    synchronized int decided() {
+        return told.size();
+    }
+
+    /// Returns whether every action is known to preserve an invariant.
+    synchronized boolean isPreserved(String invariant) {
+        return Moves.actions(instance).stream()
+                .map(action ->
+                        told.getOrDefault(
+                                new ClaimQuery(invariant, Optional.of(action)), Told.NOTHING))
+                .allMatch(each -> each.answer instanceof InductionAnswer.Holds);
+    }
+
+    /// Records the size of an obligation and the time spent on it.
+    synchronized void spent(ClaimQuery ask, long cases, Duration time) {
+        told.put(ask, new Told(told.getOrDefault(ask, Told.NOTHING).answer, cases, time));
     }
 
     synchronized void tell(ClaimQuery ask, InductionAnswer answer) {
@@ -113,6 +155,9 @@ final class InductionResults {
                 matrix,
                 implications,
                 copies,
+                domains,
+                needs,
+                refinements,
                 problems,
                 budget.elapsed(),
                 budget.isCancelled());

@@ -3,44 +3,66 @@ package dev.ironwright.invariants.induction;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Slices a model for an induction check. Removes the claims that were not requested, and the
-/// ghost variables if no remaining claim reads them.
+/// Slices a model for induction. Removes the claims that were not requested, and the ghost
+/// variables if no requested claim reads them.
 record RelevantModel(Instance whole) {
 
-    Instance to(InductionRequest question) {
+    /// @param withRefinements whether to keep the refinements that need no further ghost variables
+    Instance to(List<String> invariants, List<String> properties, boolean withRefinements) {
         var names =
-                Stream.concat(question.invariants().stream(), question.properties().stream())
-                        .distinct()
-                        .toList();
-        var model = asking(names);
-        names.forEach(name -> check(model.claim(name).orElseThrow()));
-        boolean ghost =
-                model.claims().stream()
-                        .flatMap(claim -> claim.components().stream())
-                        .anyMatch(RelevantModel::readsGhost);
+                new ArrayList<>(
+                        Stream.concat(invariants.stream(), properties.stream())
+                                .distinct()
+                                .toList());
+        if (names.isEmpty()) {
+            throw new InductionException(
+                    "the model has no state invariants. Add a claim that implements Invariant.");
+        }
+        var requested = asking(names);
+        invariants.forEach(name -> check(requested.claim(name).orElseThrow()));
+        properties.stream()
+                .map(name -> requested.claim(name).orElseThrow())
+                .filter(claim -> !claim.is(Refinement.class))
+                .forEach(RelevantModel::check);
+        boolean ghost = requested.claims().stream().anyMatch(RelevantModel::readsGhost);
+        whole.model().claims().stream()
+                .filter(claim -> withRefinements && claim.is(Refinement.class))
+                .filter(claim -> ghost || !readsGhost(claim))
+                .forEach(claim -> names.add(claim.name()));
         var setup = ghost ? whole.setup() : whole.setup().withoutGhost();
         return new Instance(
-                model, whole.bounds(), setup, whole.hosts(), whole.actions(), whole.domains());
+                asking(names),
+                whole.bounds(),
+                setup,
+                whole.hosts(),
+                whole.actions(),
+                whole.domains());
     }
 
-    /// Final states are of no interest either, nor the ghost variables that they may read.
+    /// Final states are irrelevant too, and so are the ghost variables that they may read.
     private Model asking(List<String> names) {
         var model = whole.model().claiming(names);
         return new Model(
                 model.type(),
                 model.bounds(),
                 model.actions(),
-                model.claims().stream().filter(claim -> !claim.is(Final.class)).toList(),
-                model.limits());
+                model.claims().stream()
+                        .filter(claim -> !claim.is(Final.class) || names.contains(claim.name()))
+                        .toList(),
+                model.limits(),
+                List.of(),
+                model.protocol());
     }
 
     private static void check(ClaimType claim) {
@@ -52,12 +74,11 @@ record RelevantModel(Instance whole) {
         }
     }
 
-    private static boolean readsGhost(Component component) {
-        return switch (component) {
-            case Component.GhostVariables _ -> true;
-            case Component.Abstraction(var _, var refinement) ->
-                    refinement.components().stream().anyMatch(RelevantModel::readsGhost);
-            case Component.OfState _, Component.TheBounds _, Component.Values _ -> false;
-        };
+    private static boolean readsGhost(ClaimType claim) {
+        return claim.components().stream()
+                .anyMatch(component ->
+                        component instanceof Component.GhostVariables
+                                || component instanceof Component.Abstraction(var _, var refinement)
+                                        && readsGhost(refinement));
     }
 }

@@ -1,4 +1,4 @@
-/// Checks inductive invariants on finite instances with a constraint solver. The invariants
+/// Checks and infers inductive invariants on finite instances. The invariants
 /// must hold initially and be preserved by every step from any type-correct state that
 /// satisfies them, reachable or not. The entry point is [Induction].
 @NullMarked

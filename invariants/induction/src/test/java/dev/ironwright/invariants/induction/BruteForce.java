@@ -10,6 +10,7 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.moves.Moves;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 
@@ -34,6 +35,7 @@ final class BruteForce {
     private final boolean ghost;
     private final Stepper stepper;
     private final StateClaims claims;
+    private final List<Optional<Environment>> environments;
 
     /// @param values the values of every slot: of the hosts, then of the shared, then of the ghost variables
     BruteForce(Instance instance, List<List<Object>> values) {
@@ -43,6 +45,28 @@ final class BruteForce {
         ghost = instance.setup().ghost().isPresent();
         stepper = new Stepper(instance);
         claims = new StateClaims(instance);
+        environments =
+                instance.setup().faults().happen() ? environments() : List.of(Optional.empty());
+    }
+
+    /// Finds the environments by taking faults from a state that always has a packet in flight.
+    private List<Optional<Environment>> environments() {
+        var first = stepper.initial().getFirst();
+        var hosts = instance.hosts();
+        List<Packet<?>> network =
+                List.of(new Packet<>(hosts.get(0), hosts.get(1), new TinyProtocol.Note(0)));
+        var all = new ArrayList<>(List.of(first.environment()));
+        for (int i = 0; i < all.size(); i++) {
+            var state =
+                    new GlobalState(
+                            first.hosts(), network, first.shared(), first.ghost(), all.get(i));
+            stepper.successors(state).stream()
+                    .map(next -> next.after().environment())
+                    .distinct()
+                    .filter(next -> !all.contains(next))
+                    .forEach(all::add);
+        }
+        return all;
     }
 
     /// What a step can do from a state that satisfies the claims.
@@ -60,7 +84,9 @@ final class BruteForce {
         boolean copies = false;
         for (var slots : Lists.cartesianProduct(values)) {
             for (var network : networks(packets, most)) {
-                copies |= look(state(slots, network), broken);
+                for (var environment : environments) {
+                    copies |= look(state(slots, network, environment), broken);
+                }
             }
         }
         return new Found(broken, copies);
@@ -112,7 +138,8 @@ final class BruteForce {
         return all;
     }
 
-    private GlobalState state(List<Object> slots, List<Packet<?>> network) {
+    private GlobalState state(
+            List<Object> slots, List<Packet<?>> network, Optional<Environment> environment) {
         var hosts = new ArrayList<At<?>>();
         for (int i = 0; i < instance.hosts().size(); i++) {
             hosts.add(new At<>(instance.hosts().get(i), slots.get(i)));
@@ -121,7 +148,8 @@ final class BruteForce {
                 hosts,
                 network,
                 shared ? Optional.of(slots.get(hosts.size())) : Optional.empty(),
-                ghost ? Optional.of(slots.getLast()) : Optional.empty());
+                ghost ? Optional.of(slots.getLast()) : Optional.empty(),
+                environment);
     }
 
     private boolean look(GlobalState state, Set<String> broken) {
@@ -131,7 +159,7 @@ final class BruteForce {
         boolean copies = false;
         for (var next : stepper.successors(state)) {
             falseAt(next.after())
-                    .forEach(claim -> broken.add(claim + " after " + name(next.step())));
+                    .forEach(claim -> broken.add(claim + " after " + Moves.actionOf(next.step())));
             copies |= hasCopies(next.after());
         }
         return copies;
@@ -141,15 +169,6 @@ final class BruteForce {
         return claims.violations(new Trace(state, List.of())).stream()
                 .map(StateClaims.Violation::property)
                 .toList();
-    }
-
-    private static String name(Step step) {
-        return switch (step) {
-            case Step.Taken taken -> taken.action().getClass().getSimpleName();
-            case Step.Shared(var action) -> action.getClass().getSimpleName();
-            case Step.Drop _ -> Moves.LOSS;
-            case Step.Environmental _ -> throw new IllegalArgumentException("refused before");
-        };
     }
 
     /// The packets that can be sent: with these messages, along the routes that some step uses.
@@ -178,7 +197,11 @@ final class BruteForce {
         var sent = new LinkedHashSet<Packet<?>>();
         for (var slots : Lists.cartesianProduct(values)) {
             for (var network : networks) {
-                for (var next : stepper.successors(state(slots, network))) {
+                for (var next :
+                        environments.stream()
+                                .flatMap(it ->
+                                        stepper.successors(state(slots, network, it)).stream())
+                                .toList()) {
                     if (next.step() instanceof Step.Taken taken) {
                         sent.addAll(taken.sent());
                     }

@@ -59,6 +59,27 @@ class InductionAgreementTest {
         LongStream.range(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED"})
+    void theSolverAgreesUnderFaults(Network network) {
+        LongStream.range(0, 5).forEach(seed -> assertFaultAgreement(seed, network));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void theSolverAgreesUnderFaultsInHundreds(Network network) {
+        LongStream.range(5, 200).forEach(seed -> assertFaultAgreement(seed, network));
+    }
+
+    private static void assertFaultAgreement(long seed, Network network) {
+        assertAgreement(
+                TinyFaults.class,
+                namesOf(seed, List.of("All", "Sent", "Troubled", "Many")),
+                seed,
+                network);
+    }
+
     private static void assertInboxAgreement(long seed) {
         assertAgreement(
                 TinyInbox.class, namesOf(seed, INBOX_CLAIMS), seed, Network.UNORDERED_DUPLICATING);
@@ -105,6 +126,27 @@ class InductionAgreementTest {
                 listed(report),
                 found,
                 "seed=%d network=%s claims=%s".formatted(seed, network, names));
+        assertDependencies(whole, report);
+    }
+
+    /// An invariant must still be preserved when only the invariants that it needs are assumed.
+    private static void assertDependencies(Instance whole, InductionReport report) {
+        if (whole.setup().network().consumes()) {
+            return; // With fewer invariants, second copies may appear.
+        }
+        report.needs()
+                .forEach((name, others) -> {
+                    var fewer = new ArrayList<>(others);
+                    fewer.add(name);
+                    var sliced = new RelevantModel(whole).to(fewer, List.of(), false);
+                    var broken =
+                            bruteForce(sliced)
+                                    .steps(bruteForce(sliced).sendable(notes()), 1)
+                                    .broken();
+                    assertTrue(
+                            broken.stream().noneMatch(it -> it.startsWith(name + " after")),
+                            name + " needs more than " + others);
+                });
     }
 
     /// What is called reachable ends with an invariant that is false.
@@ -128,8 +170,7 @@ class InductionAgreementTest {
         return names;
     }
 
-    private static Set<String> listed(InductionReport report) {
-        var instance = report.instance();
+    private static BruteForce bruteForce(Instance instance) {
         var nodes = new ArrayList<>();
         for (int n = 0; n < 3; n++) {
             nodes.add(new TinyProtocol.Node(n));
@@ -141,7 +182,12 @@ class InductionAgreementTest {
             values.add(
                     List.of(new TinyProtocol.Watch(0, bounds), new TinyProtocol.Watch(1, bounds)));
         }
-        var brute = new BruteForce(instance, values);
+        return new BruteForce(instance, values);
+    }
+
+    private static Set<String> listed(InductionReport report) {
+        var instance = report.instance();
+        var brute = bruteForce(instance);
         var packets = brute.sendable(notes());
         var once = brute.steps(packets, 1);
         if (!instance.setup().network().consumes() || packets.isEmpty()) {

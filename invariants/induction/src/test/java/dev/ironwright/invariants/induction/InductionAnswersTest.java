@@ -11,6 +11,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.model.Model;
@@ -135,13 +136,37 @@ class InductionAnswersTest {
     }
 
     @Test
-    void aTypeWithoutADomainIsNamed() {
-        var refused =
-                assertThrows(
-                        InductionException.class,
-                        () -> decide(Unlimited.class, InductionLimits.DEFAULT, PLAN, "Positive"));
-        assertTrue(
-                String.valueOf(refused.getMessage()).contains("finite domain for Counter.count"));
+    void anUnboundedDerivedDomainIsNeverInductive() {
+        var report = decide(Unlimited.class, InductionLimits.DEFAULT, PLAN, "Positive");
+        assertEquals("unknown", report.verdict());
+        assertTrue(report.undecided().toString().contains("the derived domains are not closed"));
+        assertEquals("Counter.count", report.domains().getFirst().field());
+    }
+
+    @Test
+    void derivedDomainsAreWidenedUntilTheyAreClosed() {
+        var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostThree");
+        assertEquals("inductive", report.verdict());
+        assertEquals(
+                List.of(
+                        new FieldDomain("Counter.count", "0..3", false),
+                        new FieldDomain("Counter.marks", "lists of length 2", false)),
+                report.domains());
+    }
+
+    @Test
+    void aViolationOutsideTheExploredValuesIsFound() {
+        var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostTwo");
+        assertEquals(Set.of("AtMostTwo"), report.broken());
+        assertInstanceOf(Reach.Unreachable.class, only(report).reach());
+    }
+
+    @Test
+    void aRestrictedDomainIsReported() {
+        var report =
+                decide(Derived.class, InductionLimits.DEFAULT.withValues(5), PLAN, "AtMostTwo");
+        assertEquals("inductive", report.verdict());
+        assertTrue(report.domains().stream().anyMatch(FieldDomain::restricted), report::toString);
     }
 
     @Test
@@ -269,7 +294,7 @@ class InductionAnswersTest {
                                 "-d",
                                 folder.toString(),
                                 source.toString());
-        assertTrue(found.skeleton().contains("record SendKeepsGrantIsNew("), found::skeleton);
+        assertTrue(found.skeleton().contains("implements Invariant"), found::skeleton);
         assertEquals(0, problems, found::skeleton);
     }
 }

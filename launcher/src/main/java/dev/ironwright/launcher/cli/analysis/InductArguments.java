@@ -3,15 +3,23 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
+import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
+import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
+import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+
+import picocli.CommandLine.Model.OptionSpec;
 
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The parsed arguments of the `induct` command.
+/// The parsed arguments of the `induct` and `infer` commands.
 ///
 /// @param again a command line that repeats the check
 record InductArguments(
@@ -58,7 +66,7 @@ record InductArguments(
         }
     }
 
-    static InductArguments of(ParsedOptions options) {
+    static InductArguments of(String command, ParsedOptions options, List<String> invariants) {
         var limits =
                 options.time("--max-time")
                         .map(InductionLimits.DEFAULT::withTime)
@@ -79,13 +87,13 @@ record InductArguments(
                         ClassPathOption.of(options));
         return new InductArguments(
                 choice,
-                options.all("--invariant"),
+                invariants,
                 options.all("--property"),
                 limits,
                 plan,
                 options.text("--expect").map(Expected::of),
                 options.format() == Format.JSON,
-                again(choice, options));
+                again(command, choice, options, invariants));
     }
 
     InductionCheck question(Instance instance, Duration left) {
@@ -110,16 +118,71 @@ record InductArguments(
         }
     }
 
-    private static String again(ModelChoice choice, ParsedOptions options) {
-        return new CommandLineBuilder("induct")
+    private static String again(
+            String command, ModelChoice choice, ParsedOptions options, List<String> invariants) {
+        return new CommandLineBuilder(command)
                 .parameter(choice.spec())
                 .classPath(choice.classPath())
                 .settings(choice.settings())
-                .all("--invariant", options.all("--invariant"))
+                .all("--invariant", invariants)
                 .all("--property", options.all("--property"))
                 .option("--network", options.text("--network"))
                 .option("--max-time", options.text("--max-time"))
                 .option("--max-states", options.text("--max-states"))
                 .toString();
+    }
+
+    InferenceCheck inference(ModelChoice.Ready ready, Duration left) {
+        var model = ready.instance().model();
+        checkThere(model, properties);
+        return new InferenceCheck(
+                ready.loaded(),
+                ready.instance(),
+                properties.isEmpty() ? InductionCheck.candidates(model) : properties,
+                plan.withMaxTime(left));
+    }
+
+    static OptionSpec expectOption() {
+        return Options.choice(
+                "--expect",
+                VERDICTS,
+                "exits with status 0 if this is the verdict," + " otherwise 19;",
+                "not-inductive:NAME also specifies the invariant");
+    }
+
+    static String notLoaded(boolean interrupted) {
+        return interrupted
+                ? "the check was interrupted before the model was loaded"
+                : "the time limit was reached before the model was loaded. Increase --max-time";
+    }
+
+    void printHeader(ModelChoice.Ready ready, Console console) {
+        if (!json) {
+            console.say(
+                    new HeaderText(console.ink()).header(ready.spec(), ready.instance(), again));
+            console.say("");
+            console.out().flush();
+        }
+    }
+
+    ExitCode exitCode(String verdict, Set<String> broken, boolean cancelled, Console console) {
+        if (cancelled) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (expected.isEmpty()) {
+            return switch (verdict) {
+                case "inductive" -> ExitCode.OK;
+                case "not-inductive" -> ExitCode.NOT_INDUCTIVE;
+                default -> ExitCode.LIMIT;
+            };
+        }
+        if (expected.get().isMetBy(verdict, broken)) {
+            return ExitCode.OK;
+        }
+        console.note(
+                LineWrapper.fold(
+                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
+                        "  "));
+        return ExitCode.UNEXPECTED;
     }
 }

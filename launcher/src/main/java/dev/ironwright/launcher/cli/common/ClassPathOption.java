@@ -32,6 +32,7 @@ public final class ClassPathOption {
                     "estimate",
                     "mutate",
                     "induct",
+                    "infer",
                     "trace",
                     "states",
                     "reduce",

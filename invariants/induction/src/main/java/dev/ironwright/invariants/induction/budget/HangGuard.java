@@ -88,9 +88,14 @@ public final class HangGuard {
 
     /// Leaves what is being computed when its time is over.
     public static void look() {
-        if (TIME.isBound() && TIME.get().isOver()) {
+        if (isOver()) {
             throw new TimeOver();
         }
+    }
+
+    /// Returns whether the time of the current computation is over.
+    public static boolean isOver() {
+        return TIME.isBound() && TIME.get().isOver();
     }
 
     /// Runs code of the model under the watch, when there is one in this thread.

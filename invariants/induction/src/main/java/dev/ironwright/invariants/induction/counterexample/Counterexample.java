@@ -34,15 +34,39 @@ public record Counterexample(
 
     /// What to do when no record excludes it.
     public String advice() {
-        return "No invariant over only these hosts and packets was found that excludes the"
-                + " counterexample and holds in the explored states. Add an invariant over all"
-                + " packets (Packets), an existential one (Witnessed), or one stating that a"
-                + " packet is not resent while in flight.";
+        return "No short lemma was found that excludes the counterexample and holds in the explored"
+                + " states. Add an invariant over all packets (Packets), an existential one"
+                + " (Witnessed), or one stating that a packet is not resent while in flight.";
     }
 
     /// The two states, or the one.
     public Trace trace() {
         var alone = new Trace(before, List.of());
         return step.map(alone::then).orElse(alone);
+    }
+
+    /// Returns an unclassified counterexample from a trace of one or two states.
+    public static Counterexample of(
+            Trace trace, Optional<Claim> tuple, Optional<String> explanation) {
+        return new Counterexample(
+                trace.initial(),
+                trace.transitions().stream().findFirst(),
+                tuple,
+                explanation,
+                List.of(),
+                new Reach.Unknown("reachability has not been checked yet"),
+                "");
+    }
+
+    public Counterexample withPattern(List<RelevantPart> parts) {
+        return new Counterexample(before, step, tuple, explanation, parts, reach, skeleton);
+    }
+
+    public Counterexample withReach(Reach known) {
+        return new Counterexample(before, step, tuple, explanation, pattern, known, skeleton);
+    }
+
+    public Counterexample withSkeleton(String lemma) {
+        return new Counterexample(before, step, tuple, explanation, pattern, reach, lemma);
     }
 }

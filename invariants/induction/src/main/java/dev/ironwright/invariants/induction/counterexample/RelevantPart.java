@@ -28,9 +28,4 @@ public sealed interface RelevantPart {
             any = Set.copyOf(any);
         }
     }
-
-    /// The absence of any witness that would satisfy the claim.
-    ///
-    /// @param candidates the number of packets and host states that would be witnesses
-    record Missing(long candidates) implements RelevantPart {}
 }

@@ -12,22 +12,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /// All packets that can appear in a collection that a claim or action reads as a whole.
 ///
 /// @param host the destination, if the collection is an inbox
-/// @param packets the ids of the possible packets
+/// @param packets the facts of the possible packets
 public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntArray packets) {
+    /// The maximum number of packets whose subsets are enumerated.
+    public static final int MAX_PACKETS = 16;
 
-    /// All packets of a type.
+    /// Returns all packets of a type.
     public static PacketGroup of(StateSpace space, Class<?> message) {
         return sorted(space, Optional.empty(), packet -> message.isInstance(packet.message()));
     }
 
-    /// What can lie there for a host.
-    ///
-    /// @param reads the messages that are looked at
+    /// Returns the packets to a host whose messages satisfy a condition.
     public static PacketGroup to(StateSpace space, HostId host, Predicate<Message> reads) {
         return sorted(
                 space,
@@ -42,30 +43,35 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
                 Comparator.<Packet<?>>comparingInt(p -> instance.indexOf(p.source()))
                         .thenComparingInt(p -> instance.indexOf(p.destination()))
                         .thenComparing(Packet::toString);
+        var all =
+                space.packets()
+                        .boxed()
+                        .filter(id -> wanted.test(space.packet(id)))
+                        .sorted(Comparator.comparing(space::packet, order))
+                        .toList();
+        return new PacketGroup(space, host, ImmutableIntArray.copyOf(all));
+    }
+
+    /// Returns the [Packets] or [Inbox] of a state.
+    ///
+    /// @param present tests whether the packet with a given fact is in flight
+    /// @param reversed whether to reverse the order of the packets
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    public Object among(IntPredicate present, boolean reversed) {
         var all = new ArrayList<Packet<?>>();
-        for (int packet = 0; packet < space.packetCount(); packet++) {
-            if (wanted.test(space.packet(packet))) {
-                all.add(space.packet(packet));
+        for (int i = 0; i < packets.length(); i++) {
+            if (present.test(packets.get(i))) {
+                all.add(space.packet(packets.get(i)));
             }
         }
-        all.sort(order);
-        return new PacketGroup(
-                space, host, ImmutableIntArray.copyOf(all.stream().mapToInt(space::packetId)));
+        List ordered = reversed ? all.reversed() : all;
+        return host.isPresent()
+                ? new Inbox<Message>(host.get(), ordered)
+                : new Packets<Message>(ordered);
     }
 
-    /// What is there when these packets are, as the claim's component: a [Packets] or an [Inbox].
-    public Object among(ImmutableIntArray present) {
-        var all = packets.stream().filter(present::contains).mapToObj(space::packet).toList();
-        return host.<Object>map(it -> inbox(it, all)).orElseGet(() -> packets(all));
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    static Inbox<?> inbox(HostId host, List<Packet<?>> all) {
-        return new Inbox<Message>(host, (List) all);
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Packets<?> packets(List<Packet<?>> all) {
-        return new Packets<Message>((List) all);
+    /// Returns the membership test of a subset, in which bit `i` stands for `packets[i]`.
+    public static IntPredicate subset(ImmutableIntArray packets, int bits) {
+        return fact -> (bits >>> packets.indexOf(fact) & 1) != 0;
     }
 }

@@ -1,205 +1,346 @@
 package dev.ironwright.invariants.induction.domain;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.environment.Environments;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.formula.Facts;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.protocols.model.StepRunner;
 
 import java.math.BigInteger;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The type-correct states of a model, given by the domain of each state variable and the set
 /// of possible packets.
 ///
-/// The variables (*slots*) are the hosts' states, then the shared and ghost variables, if
-/// present. Senders cannot be forged, so packets are limited to the [Route]s that some step
-/// sends on.
-public final class StateSpace {
-
+/// The variables (*slots*) are the hosts' states, then the shared variables, the ghost variables
+/// and the environment, if present. Each value of a slot is a fact. Each packet has two facts,
+/// which follow those of the slots: that it is in flight, and that a second copy is. Senders cannot
+/// be forged, so packets are limited to the routes on which some step sends.
+public final class StateSpace implements Facts {
     private final Instance instance;
-    private final StepRunner steps;
-    private final List<ImmutableList<Object>> values = new ArrayList<>();
-    private final List<Map<Object, Integer>> ids = new ArrayList<>();
+    private final ObservedValues observed;
+    private final boolean observedOnly;
     private final TypeValues types;
-    private final List<Packet<?>> packets = new ArrayList<>();
-    private final Map<Packet<?>, Integer> packetIds = new HashMap<>();
-    private final Map<Class<?>, List<Object>> messages = new LinkedHashMap<>();
+    private final StateEquivalence equivalence;
+    private final List<Object> facts = new ArrayList<>();
+    private final List<Integer> slotOfFact = new ArrayList<>();
+    private final List<Integer> firstFacts = new ArrayList<>(List.of(0));
+    private final List<Map<Object, Integer>> ids = new ArrayList<>();
+    private final Map<Object, Integer> packetIds = new HashMap<>();
+    private final Map<Class<?>, List<Object>> valuesByType = new HashMap<>();
+    private final Set<Class<?>> kinds = new LinkedHashSet<>();
+    private final Set<Route> routes = new HashSet<>();
+    private final List<GlobalState> initial;
+    private final int sharedSlot;
+    private final int ghostSlot;
+    private final int environmentSlot;
 
-    /// A combination of sender, destination and message type.
-    public record Route(HostId source, HostId destination, Class<?> message) {}
+    private record Route(HostId source, HostId destination, Class<?> message) {}
 
-    public StateSpace(Instance instance, InductionLimits limits) {
+    /// @param limit the size above which a domain is restricted to its observed values; 0 also
+    ///     restricts the packets to the observed ones
+    public StateSpace(Instance instance, ObservedValues observed, int limit) {
         this.instance = instance;
-        steps = new StepRunner(instance);
-        types = new TypeValues(instance.domains(), limits.values());
-        var byRole = new HashMap<Class<?>, List<Object>>();
-        for (int host = 0; host < instance.hosts().size(); host++) {
-            add(byRole.computeIfAbsent(instance.role(host).state(), types::of));
+        this.observed = observed;
+        observedOnly = limit == 0;
+        types = new TypeValues(instance.domains(), observed, limit);
+        equivalence = StateEquivalence.of(instance.model());
+        initial = new Stepper(instance).initial();
+        for (int host = 0; host < hosts(); host++) {
+            int slot = host;
+            addSlot(
+                    Stream.of(instance.role(host).state()),
+                    state -> state.hosts().get(slot).state());
         }
-        instance.setup().shared().stream()
-                .map(Object::getClass)
-                .distinct()
-                .map(types::of)
-                .reduce((a, b) -> ImmutableList.builder().addAll(a).addAll(b).build())
-                .ifPresent(this::add);
-        instance.setup().ghost().ifPresent(ghost -> add(types.of(ghost.getClass())));
+        var setup = instance.setup();
+        sharedSlot =
+                setup.shared().isEmpty()
+                        ? -1
+                        : addSlot(sharedTypes(), state -> state.shared().orElseThrow());
+        ghostSlot =
+                setup.ghost().isEmpty()
+                        ? -1
+                        : addSlot(
+                                Stream.of(setup.ghost().get().getClass()),
+                                state -> state.ghost().orElseThrow());
+        environmentSlot = setup.faults().happen() ? addSlot(environments()) : -1;
     }
 
-    private void add(List<Object> domain) {
-        values.add(ImmutableList.copyOf(domain));
-        var byValue = ImmutableMap.<Object, Integer>builder();
-        for (int i = 0; i < domain.size(); i++) {
-            byValue.put(domain.get(i), i);
-        }
-        ids.add(byValue.buildOrThrow());
+    private Stream<Class<?>> sharedTypes() {
+        return Stream.concat(
+                        instance.setup().shared().stream(), observed.added(Object.class).stream())
+                .<Class<?>>map(Object::getClass)
+                .filter(type ->
+                        instance.setup().shared().stream().anyMatch(type::isInstance)
+                                || instance.model().actions().stream()
+                                        .flatMap(action -> action.shared().stream())
+                                        .anyMatch(declared -> declared.isAssignableFrom(type)))
+                .distinct();
     }
 
+    private int addSlot(Stream<Class<?>> classes, Function<GlobalState, Object> start) {
+        var domain = new ArrayList<>();
+        classes.forEach(type -> domain.addAll(valuesOf(type)));
+        for (var state : initial) {
+            domain.add(checkDeclared(start.apply(state)));
+        }
+        return addSlot(domain);
+    }
+
+    private Object checkDeclared(Object value) {
+        if (!isDeclared(value)) {
+            throw new InductionException(
+                    ("the initial value %s is outside its declared domain. Correct the @In,"
+                                    + " @Range or @AtMost annotations of its record.")
+                            .formatted(value));
+        }
+        return value;
+    }
+
+    private List<Object> valuesOf(Class<?> type) {
+        return valuesByType.computeIfAbsent(type, types::of);
+    }
+
+    private int addSlot(Collection<?> domain) {
+        int slot = ids.size();
+        var byValue = new HashMap<Object, Integer>();
+        for (var value : domain) {
+            if (byValue.putIfAbsent(equivalence.wrap(value), facts.size()) == null) {
+                facts.add(slot < hosts() ? new At<>(instance.hosts().get(slot), value) : value);
+                slotOfFact.add(slot);
+            }
+        }
+        ids.add(byValue);
+        firstFacts.add(facts.size());
+        return slot;
+    }
+
+    /// The environment changes independently of the hosts, so its reachable values are exact.
+    private Collection<Environment> environments() {
+        var rules = new Environments(instance);
+        var all = new LinkedHashSet<Environment>();
+        var open = new ArrayDeque<>(List.of(Environments.calm(instance)));
+        while (!open.isEmpty()) {
+            HangGuard.look();
+            var now = open.remove();
+            if (!all.add(now)) {
+                continue;
+            }
+            if (all.size() > InductionLimits.DEFAULT.values()) {
+                throw new InductionException(
+                        "the faults and clocks have too many states. Lower their budgets.");
+            }
+            rules.after(now).forEach(next -> open.add(next.after()));
+            instance.hosts().stream()
+                    .filter(host -> mayCrash(now, host))
+                    .forEach(host -> open.add(Environments.crashed(now, host)));
+            if (now.left().drops() > 0) {
+                open.add(Environments.dropped(now));
+            }
+            if (now.left().duplicates() > 0) {
+                open.add(Environments.doubled(now));
+            }
+        }
+        return all;
+    }
+
+    public static boolean mayCrash(Environment now, HostId host) {
+        return now.isUp(host) && now.left().crashes().getOrDefault(host.role(), 0) > 0;
+    }
+
+    /// Adds every packet that has the same source, destination and message class as the given one.
+    ///
+    /// @return the facts of the new packets
+    public List<Integer> open(Packet<?> example) {
+        var type = example.message().getClass();
+        var added = new ArrayList<Integer>();
+        if (instance.indexOf(example.destination()) >= 0
+                && routes.add(new Route(example.source(), example.destination(), type))) {
+            kinds.add(type);
+            for (var message : valuesOf(type)) {
+                var packet =
+                        new Packet<>(example.source(), example.destination(), (Message) message);
+                if (!observedOnly || observed.contains(packet)) {
+                    addPacket(packet, added);
+                }
+            }
+        }
+        return added;
+    }
+
+    /// Adds the packets of the initial states and their routes, and returns their facts.
+    public List<Integer> openInitial() {
+        var added = new ArrayList<Integer>();
+        for (var state : initial) {
+            for (var packet : state.network()) {
+                checkDeclared(packet);
+                added.addAll(open(packet));
+                addPacket(packet, added);
+            }
+        }
+        return added;
+    }
+
+    private void addPacket(Packet<?> packet, List<Integer> added) {
+        if (packetIds.putIfAbsent(equivalence.wrap(packet), facts.size()) == null) {
+            added.add(facts.size());
+            facts.add(packet);
+            facts.add(new SecondCopy(packet));
+        }
+    }
+
+    /// Returns whether a packet, or the value of a slot, satisfies the model's annotations.
+    public boolean isDeclared(Object value) {
+        return new Declarations(instance.domains())
+                .allow(value instanceof Packet<?> packet ? packet.message() : value);
+    }
+
+    @Override
     public Instance instance() {
         return instance;
     }
 
-    /// Runs the steps of the model.
-    public StepRunner steps() {
-        return steps;
+    @Override
+    public int size() {
+        return facts.size();
+    }
+
+    @Override
+    public Object fact(int id) {
+        return facts.get(id);
+    }
+
+    public List<GlobalState> initial() {
+        return initial;
     }
 
     public int hosts() {
         return instance.hosts().size();
     }
 
-    public boolean hasShared() {
-        return !instance.setup().shared().isEmpty();
-    }
-
-    public boolean hasGhost() {
-        return instance.setup().ghost().isPresent();
-    }
-
+    /// Returns the slot of the shared variables, or -1.
     public int sharedSlot() {
-        return hosts();
+        return sharedSlot;
     }
 
+    /// Returns the slot of the ghost variables, or -1.
     public int ghostSlot() {
-        return hosts() + (hasShared() ? 1 : 0);
+        return ghostSlot;
+    }
+
+    /// Returns the slot of the environment, or -1.
+    public int environmentSlot() {
+        return environmentSlot;
     }
 
     public int slots() {
-        return values.size();
+        return ids.size();
+    }
+
+    /// Returns the first fact of a slot; for [#slots()], the first fact of a packet.
+    public int first(int slot) {
+        return firstFacts.get(slot);
     }
 
     public int size(int slot) {
-        return values.get(slot).size();
+        return first(slot + 1) - first(slot);
     }
 
-    public Object value(int slot, int id) {
-        return values.get(slot).get(id);
+    public IntStream factsOf(int slot) {
+        return IntStream.range(first(slot), first(slot + 1));
     }
 
-    /// The id of a slot's value, or -1 when it is not of the slot's type.
+    /// Returns the slot of a fact, or -1 if the fact is about a packet.
+    public int slotOf(int fact) {
+        return fact < slotOfFact.size() ? slotOfFact.get(fact) : -1;
+    }
+
+    /// Returns the value of a slot's fact, without the id of the host.
+    public Object value(int fact) {
+        return facts.get(fact) instanceof At<?> host ? host.state() : facts.get(fact);
+    }
+
+    /// Returns the fact that a slot has a value, or -1 if the value is outside the domain.
     public int id(int slot, Object value) {
-        return ids.get(slot).getOrDefault(value, -1);
+        return ids.get(slot).getOrDefault(equivalence.wrap(value), -1);
     }
 
-    /// True when every part of this state is of its type.
-    public boolean contains(GlobalState state) {
-        for (int host = 0; host < hosts(); host++) {
-            if (id(host, state.hosts().get(host).state()) < 0) {
-                return false;
-            }
-        }
-        return state.shared().stream().allMatch(it -> id(sharedSlot(), it) >= 0)
-                && state.ghost().stream().allMatch(it -> id(ghostSlot(), it) >= 0)
-                && state.network().stream().allMatch(it -> packetId(it) >= 0);
+    /// Returns the fact that a packet is in flight, or -1 if it is outside the domain. The fact of
+    /// its second copy is the next one.
+    public int id(Packet<?> packet) {
+        return packetIds.getOrDefault(equivalence.wrap(packet), -1);
     }
 
-    /// A host with a state, or the value of the variables.
-    public Object part(int slot, int id) {
-        return slot < hosts()
-                ? new At<>(instance.hosts().get(slot), value(slot, id))
-                : value(slot, id);
+    public Packet<?> packet(int fact) {
+        return (Packet<?>) facts.get(fact);
     }
 
-    /// What a slot is called in reports.
+    /// Returns the facts that packets are in flight.
+    public IntStream packets() {
+        return IntStream.iterate(first(slots()), id -> id < facts.size(), id -> id + 2);
+    }
+
+    /// Returns the classes of the messages that can be in the network.
+    public Set<Class<?>> kinds() {
+        return kinds;
+    }
+
+    /// Returns the name of a slot in reports.
     public String name(int slot) {
         if (slot < hosts()) {
             return instance.hosts().get(slot).toString();
         }
-        return hasShared() && slot == sharedSlot() ? "shared" : "ghost";
+        return slot == sharedSlot ? "shared" : slot == ghostSlot ? "ghost" : "environment";
     }
 
-    /// Adds every packet of a route, and gives their ids.
-    public List<Integer> open(Route route) {
-        var all = messages.computeIfAbsent(route.message, types::of);
-        var added = new ArrayList<Integer>();
-        for (var message : all) {
-            var packet = new Packet<>(route.source, route.destination, (Message) message);
-            if (packetIds.putIfAbsent(packet, packets.size()) == null) {
-                added.add(packets.size());
-                packets.add(packet);
-            }
-        }
-        return added;
-    }
-
-    /// The classes of the messages that can be in the network.
-    public Set<Class<?>> kinds() {
-        return messages.keySet();
-    }
-
-    public int packetCount() {
-        return packets.size();
-    }
-
-    public Packet<?> packet(int id) {
-        return packets.get(id);
-    }
-
-    /// The id of a packet, or -1 when no step sends such a packet or its message is not type-correct.
-    public int packetId(Packet<?> packet) {
-        return packetIds.getOrDefault(packet, -1);
-    }
-
-    /// The ids of packets whose message is of this type.
-    public IntStream packetsWith(Class<?> message) {
-        return IntStream.range(0, packets.size())
-                .filter(p -> message.isInstance(packets.get(p).message()));
-    }
-
-    /// How many values each slot and kind of message has.
+    /// Returns the number of values of each slot and message class.
     public List<Size> sizes() {
         var sizes = new ArrayList<Size>();
         for (int slot = 0; slot < slots(); slot++) {
             sizes.add(new Size(name(slot), size(slot)));
         }
-        messages.keySet()
-                .forEach(type ->
-                        sizes.add(
-                                new Size(
-                                        type.getSimpleName() + " packets",
-                                        (int) packetsWith(type).count())));
+        for (var type : kinds) {
+            long count = packets().filter(id -> type.isInstance(packet(id).message())).count();
+            sizes.add(new Size(type.getSimpleName() + " packets", (int) count));
+        }
         return sizes;
     }
 
-    /// The number of type-correct states, each packet being there or not.
+    /// Returns the number of type-correct states, ignoring copies of packets.
     public BigInteger states() {
-        return values.stream()
-                .map(Collection::size)
-                .map(BigInteger::valueOf)
+        return IntStream.range(0, slots())
+                .mapToObj(slot -> BigInteger.valueOf(size(slot)))
                 .reduce(BigInteger.ONE, BigInteger::multiply)
-                .shiftLeft(packets.size());
+                .shiftLeft(packetIds.size());
+    }
+
+    /// Returns the domains that were derived from exploration or restricted.
+    public List<FieldDomain> derived() {
+        return types.derived();
+    }
+
+    /// Names the largest domain and the bounds to lower.
+    public String advice() {
+        return types.advice();
     }
 }

@@ -1,320 +1,311 @@
 package dev.ironwright.invariants.induction.domain;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.protocols.AtMost;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Range;
-import dev.ironwright.protocols.internal.collect.StableMap;
-import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Domains;
 import dev.ironwright.protocols.model.Mistake;
-import dev.ironwright.protocols.model.Parameter;
 import dev.ironwright.protocols.model.Records;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/// Enumerates all values of a type within the model's bounds.
+/// Enumerates the values of a type within the model's bounds.
 ///
-/// A record component takes its values from the first source that applies: the bounds record
-/// itself; the bound selected by [In] or by the component's name; a [Range]; or the structure
-/// of its type (booleans, enums, hosts, records, sealed interfaces, optionals, sets, lists and
-/// maps). Combinations that a constructor rejects are omitted.
-///
-/// @param most the maximum number of values of a type
-record TypeValues(Domains domains, int most) {
+/// A field takes its values from its annotations, or else from the structure of its type. Numbers,
+/// strings, list lengths and the roles of host ids are derived from exploration. A domain with more
+/// than `limit` values is restricted to the observed ones. Combinations that a constructor rejects
+/// are omitted.
+final class TypeValues {
+    private static final int LISTED = 6;
 
-    /// A record component, whose name and annotations determine its domain.
-    private record Site(Class<?> owner, String name, Optional<AnnotatedElement> component) {
+    private final Domains domains;
+    private final Declarations declarations;
+    private final ObservedValues observed;
+    private final int limit;
+    private final Map<Site, FieldDomain> derived = new LinkedHashMap<>();
+    private final Map<Site, Integer> sizes = new LinkedHashMap<>();
+    private final Set<Class<?>> enclosing = new HashSet<>();
 
-        Optional<String> in() {
-            return component.map(c -> c.getAnnotation(In.class)).map(In::value);
-        }
-
-        @Override
-        public String toString() {
-            return owner.getSimpleName() + (name.isEmpty() ? "" : "." + name);
-        }
+    /// @param limit 0 restricts every type to its observed values
+    TypeValues(Domains domains, ObservedValues observed, int limit) {
+        this.domains = domains;
+        this.observed = observed;
+        this.limit = limit;
+        declarations = new Declarations(domains);
     }
 
-    /// Every value of this type.
-    ///
-    /// @throws InductionException when it has no domain, or too many values
+    /// Returns the values of a state or message type. The list may contain duplicates.
     List<Object> of(Class<?> type) {
-        return List.copyOf(values(new Site(type, "", Optional.empty()), type));
+        var site = Site.of(type);
+        var all = new ArrayList<>(limit == 0 ? restricted(site, type) : values(site, type));
+        observed.added(type).stream().filter(declarations::allow).forEach(all::add);
+        sizes.putIfAbsent(site, all.size());
+        return all;
     }
 
-    private Set<Object> values(Site site, Type type) {
+    List<FieldDomain> derived() {
+        return List.copyOf(derived.values());
+    }
+
+    /// Names the field with the most values, and the bounds that probably determine their number.
+    String advice() {
+        return sizes.entrySet().stream()
+                .max(
+                        Comparator.<Map.Entry<Site, Integer>, Boolean>comparing(
+                                        it -> !it.getKey().name().isEmpty() && it.getValue() > 2)
+                                .thenComparing(Map.Entry::getValue))
+                .map(it ->
+                        "The largest domain is that of %s, with %,d values. %s"
+                                .formatted(it.getKey(), it.getValue(), lower(it.getKey())))
+                .orElse("Choose smaller bounds.");
+    }
+
+    private String lower(Site site) {
+        var sizing = new LinkedHashMap<String, Long>();
+        BoundsType.valuesOf(domains.bounds())
+                .forEach((name, value) -> {
+                    long size = value instanceof List<?> list ? list.size() : 0;
+                    sizing.put(name, value instanceof Number number ? number.longValue() : size);
+                });
+        sizing.values().removeIf(size -> size <= 1);
+        var named =
+                site.annotation(AtMost.class)
+                        .map(AtMost::value)
+                        .or(() -> site.annotation(In.class).map(In::value))
+                        .filter(sizing::containsKey);
+        var candidates =
+                sizing.keySet().stream()
+                        .sorted(Comparator.comparingLong(name -> -sizing.getOrDefault(name, 0L)))
+                        .limit(3);
+        return sizing.isEmpty()
+                ? "Choose smaller bounds."
+                : "Choose smaller bounds: lower %s."
+                        .formatted(named.orElse(candidates.collect(Collectors.joining(" or "))));
+    }
+
+    private List<Object> values(Site site, Type type) {
         var raw = TypeToken.of(type).getRawType();
         if (raw == domains.bounds().getClass()) {
-            return Set.of(domains.bounds());
+            return List.of(domains.bounds());
         }
-        var given = site.name.isEmpty() ? Optional.<List<?>>empty() : given(site, type);
-        var whole = given.flatMap(values -> allOf(raw, values));
-        if (whole.isPresent()) {
-            return whole.get();
-        }
-        var range = site.component.map(c -> c.getAnnotation(Range.class));
-        if (range.isPresent() && Primitives.wrap(raw) != raw
-                || range.isPresent() && isNumber(raw)) {
+        var all = declarations.in(site, raw).orElseGet(() -> undeclared(site, type, raw));
+        sizes.put(site, all.size());
+        return all;
+    }
+
+    private List<Object> undeclared(Site site, Type type, Class<?> raw) {
+        var range = declarations.range(site, raw);
+        if (range.isPresent()) {
             return range(site, raw, range.get());
         }
-        if (type instanceof ParameterizedType generic) {
-            return collections(site, generic, raw, given);
+        if (raw == HostId.class) {
+            return hosts(site);
         }
-        return plain(site, raw);
-    }
-
-    private Optional<List<?>> given(Site site, Type type) {
-        return domains.find(new Parameter(site.name, type, site.in()));
-    }
-
-    /// These values, when each is or stands for a value of the type.
-    private static Optional<Set<Object>> allOf(Class<?> type, List<?> values) {
-        var wanted = Primitives.wrap(type);
-        var all = new LinkedHashSet<Object>();
-        for (var value : values) {
-            var fitting = value instanceof Number number ? number(wanted, number) : value;
-            if (!wanted.isInstance(fitting)) {
-                return Optional.empty();
-            }
-            all.add(fitting);
+        if (Primitives.wrap(raw) == Boolean.class) {
+            return List.of(false, true);
         }
-        return Optional.of(all);
-    }
-
-    private static Object number(Class<?> wanted, Number number) {
-        if (wanted == Long.class) return number.longValue();
-        if (wanted == Integer.class) return Math.toIntExact(number.longValue());
-        if (wanted == Short.class) return number.shortValue();
-        return wanted == Byte.class ? (Object) number.byteValue() : number;
-    }
-
-    private static boolean isNumber(Class<?> type) {
-        return Number.class.isAssignableFrom(Primitives.wrap(type));
-    }
-
-    private Set<Object> range(Site site, Class<?> type, Range range) {
-        if (range.max() - range.min() < 0 || range.max() - range.min() >= most) {
-            throw tooMany(site);
+        if (raw.isEnum()) {
+            return List.copyOf(Arrays.asList(raw.getEnumConstants()));
         }
-        var all = new LinkedHashSet<Object>();
-        LongStream.rangeClosed(range.min(), range.max())
-                .forEach(n -> all.add(number(Primitives.wrap(type), n)));
-        return all;
-    }
-
-    private Set<Object> plain(Site site, Class<?> type) {
-        if (type == boolean.class || type == Boolean.class) {
-            return new LinkedHashSet<>(List.of(false, true));
+        var suggested = declarations.listed(site, raw);
+        if (suggested.isPresent()) {
+            var all = new LinkedHashSet<>(suggested.get());
+            return all.addAll(seen(site, raw)) ? explored(site, all) : suggested.get();
         }
-        if (type.isEnum()) {
-            return new LinkedHashSet<>(Arrays.asList(type.getEnumConstants()));
-        }
-        if (type.isSealed()) {
-            var all = new LinkedHashSet<Object>();
-            for (var part : type.getPermittedSubclasses()) {
-                all.addAll(values(new Site(part, "", Optional.empty()), part));
-            }
-            return all;
-        }
-        if (type.isRecord()) {
+        if (raw.isRecord() && !enclosing.contains(raw)) {
             return records(TypeToken.of(type));
         }
-        throw without(site, type);
+        if (raw.isSealed() && !raw.isRecord()) {
+            return Arrays.stream(raw.getPermittedSubclasses())
+                    .flatMap(part -> values(Site.of(part), part).stream())
+                    .toList();
+        }
+        return type instanceof ParameterizedType generic
+                ? containers(site, raw, generic.getActualTypeArguments())
+                : explored(site, seen(site, raw));
     }
 
-    private Set<Object> collections(
-            Site site, ParameterizedType generic, Class<?> raw, Optional<List<?>> given) {
-        var arguments = generic.getActualTypeArguments();
-        var first = TypeToken.of(arguments[0]).getRawType();
-        var elements =
-                given.flatMap(values -> allOf(first, values))
-                        .orElseGet(() -> values(elementOf(site), arguments[0]));
-        if (raw == Optional.class) {
-            var all = new LinkedHashSet<Object>(Set.of(Optional.empty()));
-            elements.forEach(each -> all.add(Optional.of(each)));
-            return all;
+    private List<Object> range(Site site, Class<?> type, Range range) {
+        if ((double) range.max() - range.min() >= limit) {
+            return restricted(site, type);
         }
-        if (raw == Set.class) {
-            return subsets(site, elements, atMost(site).orElse(elements.size()));
-        }
-        if (raw == List.class) {
-            return lists(site, elements, atMost(site).orElseThrow(() -> without(site, raw)));
-        }
-        if (raw == Map.class) {
-            return maps(site, elements, values(elementOf(site), arguments[1]));
-        }
-        if (raw.isRecord()) {
-            return records(TypeToken.of(generic));
-        }
-        throw without(site, raw);
+        return LongStream.rangeClosed(range.min(), range.max())
+                .mapToObj(n -> Declarations.convert(Primitives.wrap(type), n))
+                .toList();
     }
 
-    /// The elements of a collection are found by its name, but what its annotations say of numbers is
-    /// said of the collection.
-    private static Site elementOf(Site site) {
-        return new Site(site.owner, site.name, site.component);
-    }
-
-    private Optional<Integer> atMost(Site site) {
-        return site.component
-                .map(c -> c.getAnnotation(AtMost.class))
-                .map(AtMost::value)
-                .map(text -> number(site, text));
-    }
-
-    private int number(Site site, String text) {
-        if (text.matches("\\d{1,6}")) {
-            return Integer.parseInt(text);
-        }
-        return domains.said(text)
-                .filter(Number.class::isInstance)
-                .map(n -> ((Number) n).intValue())
-                .orElseThrow(() ->
-                        new InductionException(
-                                ("%s has the invalid annotation @AtMost(\"%s\"). Specify a number"
-                                                + " or the name of a numeric bound.")
-                                        .formatted(site, text)));
-    }
-
-    private Set<Object> subsets(Site site, Set<Object> elements, int largest) {
-        Set<Object> all = new LinkedHashSet<>(Set.of(ImmutableSet.of()));
-        for (var element : elements) {
-            for (var smaller : List.copyOf(all)) {
-                var set = (Set<?>) smaller;
-                if (set.size() < largest) {
-                    all.add(
-                            ImmutableSet.copyOf(
-                                    StableSet.copyOf(
-                                            ImmutableSet.builder()
-                                                    .addAll(set)
-                                                    .add(element)
-                                                    .build())));
-                }
-            }
-            checkSize(site, all);
-        }
-        return all;
-    }
-
-    private Set<Object> lists(Site site, Set<Object> elements, int longest) {
-        Set<Object> all = new LinkedHashSet<>(Set.of(List.of()));
-        List<List<Object>> last = List.of(List.of());
-        for (int length = 1; length <= longest; length++) {
-            var longer = new ArrayList<List<Object>>();
-            for (var list : last) {
-                for (var element : elements) {
-                    var next = new ArrayList<>(list);
-                    next.add(element);
-                    longer.add(List.copyOf(next));
-                }
-            }
-            all.addAll(longer);
-            checkSize(site, all);
-            last = longer;
-        }
-        return all;
-    }
-
-    private Set<Object> maps(Site site, Set<Object> keys, Set<Object> values) {
-        Set<Object> all = new LinkedHashSet<>(Set.of(ImmutableMap.of()));
-        for (var key : keys) {
-            for (var smaller : List.copyOf(all)) {
-                for (var value : values) {
-                    all.add(
-                            ImmutableMap.copyOf(
-                                    StableMap.ordered(
-                                            ImmutableMap.builder()
-                                                    .putAll((Map<?, ?>) smaller)
-                                                    .put(key, value)
-                                                    .buildOrThrow())));
-                }
-                checkSize(site, all);
-            }
-        }
-        return all;
-    }
-
-    private Set<Object> records(TypeToken<?> type) {
-        var raw = type.getRawType();
-        var constructor = Records.constructor(raw);
-        List<List<Object>> tuples = List.of(List.of());
-        for (var component : Records.components(raw)) {
-            tuples = longer(tuples, site(raw, component), type);
-        }
+    /// A host id ranges over the roles that the field was observed to contain.
+    private List<Object> hosts(Site site) {
+        var seen = seen(site, HostId.class);
+        var roles = seen.stream().map(id -> ((HostId) id).role()).collect(Collectors.toSet());
         var all = new LinkedHashSet<Object>();
-        for (var tuple : tuples) {
-            try {
-                all.add(
-                        Objects.requireNonNull(
-                                HangGuard.ask(
-                                        () -> Mistake.Site.of(raw, "(constructor)"),
-                                        () -> Records.construct(constructor, tuple.toArray()))));
-            } catch (IllegalArgumentException _) {
-                // The constructor refuses this combination: it is no value of the type.
+        domains.hosts().stream().filter(id -> roles.contains(id.role())).forEach(all::add);
+        declarations
+                .listed(site, HostId.class)
+                .filter(named ->
+                        domains.setup().roles().size() == 1 || !named.equals(domains.hosts()))
+                .ifPresent(all::addAll);
+        all.addAll(seen);
+        return all.equals(Set.copyOf(domains.hosts())) ? List.copyOf(all) : explored(site, all);
+    }
+
+    private List<Object> containers(Site site, Class<?> raw, Type[] arguments) {
+        var containers = new Containers(limit);
+        Optional<List<Object>> all;
+        if (raw == Optional.class) {
+            var optionals = new ArrayList<Object>(List.of(Optional.empty()));
+            values(site.content(), arguments[0]).forEach(each -> optionals.add(Optional.of(each)));
+            all = Optional.of(optionals);
+        } else if (raw == Set.class || raw == ImmutableSet.class) {
+            var elements = values(site.elements(), arguments[0]);
+            all = containers.sets(elements, declarations.atMost(site).orElse(elements.size()));
+        } else if (raw == List.class || raw == ImmutableList.class) {
+            all = lists(site, values(site.elements(), arguments[0]));
+        } else if (raw == Map.class || raw == ImmutableMap.class) {
+            all =
+                    maps(
+                            site,
+                            values(site.keys(), arguments[0]),
+                            values(site.content(), arguments[1]));
+        } else {
+            return explored(site, seen(site, raw));
+        }
+        return all.orElseGet(() -> restricted(site, raw));
+    }
+
+    private Optional<List<Object>> lists(Site site, List<Object> elements) {
+        var declared = declarations.atMost(site);
+        if (declared.isPresent()) {
+            return new Containers(limit).lists(elements, 0, declared.get());
+        }
+        var lengths =
+                seen(site, List.class).stream()
+                        .mapToInt(list -> ((List<?>) list).size())
+                        .summaryStatistics();
+        int longest = Math.max(0, lengths.getMax());
+        int shortest = Math.min(longest, lengths.getMin());
+        var text = shortest == longest ? "" + longest : shortest + ".." + longest;
+        derived.put(site, new FieldDomain(site.toString(), "lists of length " + text, false));
+        return new Containers(limit).lists(elements, shortest, longest);
+    }
+
+    private Optional<List<Object>> maps(Site site, List<Object> keys, List<Object> values) {
+        var seen = seen(site, Map.class);
+        boolean total =
+                !seen.isEmpty()
+                        && seen.stream().allMatch(map -> ((Map<?, ?>) map).size() == keys.size());
+        if (total) {
+            derived.put(site, new FieldDomain(site.toString(), "maps with every key", false));
+        }
+        return new Containers(limit).maps(keys, values, total);
+    }
+
+    private List<Object> records(TypeToken<?> type) {
+        var raw = type.getRawType();
+        var components = Records.components(raw);
+        var columns = new ArrayList<List<Object>>();
+        enclosing.add(raw);
+        for (var each : components) {
+            columns.add(values(Site.of(each), type.resolveType(each.getGenericType()).getType()));
+        }
+        enclosing.remove(raw);
+        var largestFirst =
+                IntStream.range(0, columns.size())
+                        .boxed()
+                        .sorted(Comparator.comparingInt(i -> -columns.get(i).size()))
+                        .toList();
+        for (int i : largestFirst) {
+            var site = Site.of(components.get(i));
+            var column = components.get(i).getType();
+            if (product(columns) > limit && seen(site, column).size() < columns.get(i).size()) {
+                columns.set(i, restricted(site, column));
             }
         }
+        if (product(columns) > limit) {
+            derived.keySet().removeIf(site -> site.owner() == raw);
+            return restricted(Site.of(raw), raw);
+        }
+        return Lists.cartesianProduct(columns).stream()
+                .flatMap(tuple -> construct(raw, tuple))
+                .distinct()
+                .toList();
+    }
+
+    private static double product(List<List<Object>> columns) {
+        return columns.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b);
+    }
+
+    private static Stream<Object> construct(Class<?> record, List<Object> components) {
+        try {
+            return Stream.of(
+                    HangGuard.<Object>ask(
+                            () -> Mistake.Site.of(record, "(constructor)"),
+                            () -> Records.construct(record, components.toArray())));
+        } catch (IllegalArgumentException _) {
+            return Stream.empty(); // The constructor rejects this combination.
+        }
+    }
+
+    private List<Object> seen(Site site, Class<?> type) {
+        return observed.at(site).stream()
+                .filter(Primitives.wrap(type)::isInstance)
+                .filter(value -> declarations.allow(site, value))
+                .toList();
+    }
+
+    private List<Object> restricted(Site site, Class<?> type) {
+        var all = seen(site, type);
+        var text = "only the %,d observed values. %s".formatted(all.size(), lower(site));
+        derived.put(site, new FieldDomain(site.toString(), text, true));
         return all;
     }
 
-    private static Site site(Class<?> owner, RecordComponent component) {
-        return new Site(owner, component.getName(), Optional.of(component));
-    }
-
-    private List<List<Object>> longer(List<List<Object>> tuples, Site site, TypeToken<?> owner) {
-        var component = (RecordComponent) site.component.orElseThrow();
-        var values = values(site, owner.resolveType(component.getGenericType()).getType());
-        if ((long) tuples.size() * values.size() > most) {
-            throw tooMany(site);
-        }
-        var all = new ArrayList<List<Object>>();
-        for (var tuple : tuples) {
-            for (var value : values) {
-                var next = new ArrayList<>(tuple);
-                next.add(value);
-                all.add(next);
+    private List<Object> explored(Site site, Collection<Object> values) {
+        var all = new ArrayList<>(values);
+        var text = "%,d observed values".formatted(all.size());
+        if (!all.isEmpty()
+                && all.stream().allMatch(it -> it instanceof Integer || it instanceof Long)) {
+            all.sort(Comparator.comparingLong(it -> ((Number) it).longValue()));
+            long span =
+                    ((Number) all.getLast()).longValue() - ((Number) all.getFirst()).longValue();
+            if (span > 0 && span == all.size() - 1) {
+                derived.put(
+                        site,
+                        new FieldDomain(
+                                site.toString(), all.getFirst() + ".." + all.getLast(), false));
+                return all;
             }
         }
-        return all;
-    }
-
-    private void checkSize(Site site, Set<Object> all) {
-        HangGuard.look();
-        if (all.size() > most) {
-            throw tooMany(site);
+        if (all.size() <= LISTED) {
+            text = all.stream().map(String::valueOf).collect(Collectors.joining(", ", "{", "}"));
         }
-    }
-
-    private InductionException tooMany(Site site) {
-        return new InductionException(
-                ("%s has too many values for induction (the limit is %d). Choose smaller bounds,"
-                     + " restrict it with @AtMost, @Range or @In(\"…\"), or reject invalid"
-                     + " combinations in the constructor.")
-                        .formatted(site, most));
-    }
-
-    private static InductionException without(Site site, Class<?> type) {
-        return new InductionException(
-                ("induction needs a finite domain for %s of type %s. Annotate it with @In(\"name of"
-                     + " a list in the bounds\"), with @Range(min = …, max = …) for a number, or"
-                     + " with @AtMost(\"bound\") for a list.")
-                        .formatted(site, type.getSimpleName()));
+        derived.put(site, new FieldDomain(site.toString(), text, false));
+        return all;
     }
 }

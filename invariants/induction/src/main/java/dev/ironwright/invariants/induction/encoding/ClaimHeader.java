@@ -1,183 +1,179 @@
 package dev.ironwright.invariants.induction.encoding;
 
-import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.environment.Environments;
+import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
-import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Maps the components of a claim's record to finite domains ([ClaimAxis]), and instantiates
-/// the record from elements of those domains.
-public final class ClaimHeader {
-
+/// Maps the components of a claim's record to quantified variables, and instantiates the record
+/// from their values.
+final class ClaimHeader {
     private final StateSpace space;
     private final ClaimType type;
-    private final List<ClaimAxis> axes = new ArrayList<>();
-    private final List<Part> parts = new ArrayList<>();
     private final Constructor<? extends Claim> constructor;
+    private final List<Axis> axes = new ArrayList<>();
+    private final List<Function<Object[], Object>> parts = new ArrayList<>();
+    private final List<Integer> groups = new ArrayList<>();
 
-    private final List<List<PacketGroup>> crowds = new ArrayList<>();
-
-    /// Builds the values of one record component from a range of quantified variables, or from
-    /// the packets in flight.
-    private record Part(
-            int first, int count, BiFunction<List<Object>, List<Object>, List<?>> values) {}
-
-    public ClaimHeader(StateSpace space, ClaimType type) {
+    ClaimHeader(StateSpace space, ClaimType type) {
         this.space = space;
         this.type = type;
         constructor = Records.constructor(type.record());
         type.components().forEach(component -> parts.add(part(component)));
     }
 
-    private Part part(Component component) {
+    private Function<Object[], Object> part(Component component) {
+        var instance = space.instance();
         return switch (component) {
-            case Component.Hosts(var state) -> one(ClaimAxis.ofSlots(space, hosts(state)));
-            case Component.Packets(var message) -> one(ClaimAxis.ofPackets(space, message));
-            case Component.SharedVariables _ -> one(ClaimAxis.ofSlots(space, space.sharedSlot()));
-            case Component.GhostVariables _ -> one(ClaimAxis.ofSlots(space, space.ghostSlot()));
+            case Component.Hosts _, Component.Packets _ -> variable(axis(space, component));
+            case Component.SharedVariables _ -> slot(space.sharedSlot());
+            case Component.GhostVariables _ -> slot(space.ghostSlot());
             case Component.AllHosts(var state) -> allHosts(state);
             case Component.Abstraction(var _, var refinement) -> abstraction(refinement);
             case Component.TheEnvironment _ ->
-                    constant(
-                            List.of(
-                                    Environment.initial(
-                                            space.instance().setup().faults(),
-                                            space.instance().hosts())));
-            case Component.TheBounds _ -> constant(List.of(space.instance().bounds()));
+                    space.environmentSlot() < 0
+                            ? _ -> Environments.calm(instance)
+                            : slot(space.environmentSlot());
+            case Component.TheBounds _ -> _ -> instance.bounds();
             case Component.Values(var parameter) ->
-                    constant(space.instance().domains().of(type.record(), parameter));
-            case Component.AllCopies _ ->
-                    throw new InductionException(
-                            ("claim %s counts copies of packets, which induction does not support."
-                                            + " Use Packets<…>, or verify the claim with check.")
-                                    .formatted(type.name()));
+                    variable(Axis.constants(instance.domains().of(type.record(), parameter)));
             case Component.AllPackets(var message) ->
-                    crowd(List.of(PacketGroup.of(space, message)));
-            case Component.Inboxes(var message) -> crowd(inboxes(message));
+                    group(List.of(PacketGroup.of(space, message)));
+            case Component.Inboxes(var message) -> group(inboxes(message));
+            case Component.AllCopies _ ->
+                    throw unsupported(
+                            "counts copies of packets",
+                            "Use Packets<…>, or verify the claim with check");
             case Component.Changes _ ->
-                    throw new InductionException(
-                            ("claim %s compares the states before and after a step, which induction"
-                                 + " does not support. Omit the claim, and verify it with check.")
-                                    .formatted(type.name()));
+                    throw unsupported(
+                            "compares the states before and after a step",
+                            "Omit the claim, and verify it with check");
         };
     }
 
-    private int[] hosts(Class<?> state) {
-        return IntStream.range(0, space.hosts())
-                .filter(host -> state.isAssignableFrom(space.instance().role(host).state()))
-                .toArray();
+    InductionException unsupported(String problem, String remedy) {
+        return new InductionException(
+                "claim %s %s, which induction does not support. %s."
+                        .formatted(type.name(), problem, remedy));
     }
 
-    private Part one(ClaimAxis axis) {
+    /// Returns the range of an `At` or `Packet` component.
+    static Axis axis(StateSpace space, Component component) {
+        return space.axis(fact ->
+                switch (component) {
+                    case Component.Hosts(var state) ->
+                            fact instanceof At<?> host && state.isInstance(host.state());
+                    case Component.Packets(var message) ->
+                            fact instanceof Packet<?> packet
+                                    && message.isInstance(packet.message());
+                    default -> throw new IllegalArgumentException("not a host or a packet");
+                });
+    }
+
+    private Function<Object[], Object> variable(Axis axis) {
+        int index = axes.size();
         axes.add(axis);
-        return new Part(axes.size() - 1, 1, (elements, _) -> List.copyOf(elements));
+        return values -> values[index];
     }
 
-    private static Part constant(List<?> values) {
-        return new Part(0, 0, (_, _) -> values);
+    private Function<Object[], Object> slot(int slot) {
+        return variable(
+                new Axis(
+                        space.factsOf(slot).mapToObj(space::fact).toList(),
+                        ImmutableIntArray.copyOf(space.factsOf(slot))));
     }
 
-    /// Where delivery consumes, an inbox has copies in it, which sets of packets do not tell.
+    /// On a non-duplicating network an inbox counts copies, which a set of facts does not.
     private List<PacketGroup> inboxes(Class<?> message) {
-        if (space.instance().setup().network().consumes()) {
-            throw new InductionException(
-                    ("claim %s reads an inbox, which induction does not support on the"
-                                    + " %s network. Use a duplicating network, or quantify over"
-                                    + " Packets<…> or individual Packet<…> components.")
-                            .formatted(type.name(), space.instance().setup().network().label()));
+        var network = space.instance().setup().network();
+        if (network.consumes()) {
+            throw unsupported(
+                    "reads an inbox on the %s network".formatted(network.label()),
+                    "Use a duplicating network, or quantify over Packets<…> or individual"
+                            + " Packet<…> components");
         }
         return space.instance().hosts().stream()
                 .map(host -> PacketGroup.to(space, host, message::isInstance))
                 .toList();
     }
 
-    private Part crowd(List<PacketGroup> choices) {
+    private Function<Object[], Object> group(List<PacketGroup> choices) {
         if (type.witness().isPresent()) {
-            throw new InductionException(
-                    ("claim %s has a witness and also reads a set of packets, which"
-                                    + " induction does not support. Split it into two claims.")
-                            .formatted(type.name()));
+            throw unsupported(
+                    "has a witness and also reads a set of packets", "Split it into two claims");
         }
-        int place = crowds.size();
-        crowds.add(choices);
-        return new Part(0, 0, (_, together) -> List.of(together.get(place)));
+        groups.add(axes.size());
+        return variable(Axis.constants(choices));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Part allHosts(Class<?> state) {
-        int first = axes.size();
-        for (int host : hosts(state)) {
-            axes.add(ClaimAxis.ofSlots(space, host));
-        }
-        return new Part(
-                first,
-                axes.size() - first,
-                (all, _) -> List.of(new Hosts((List<At<Object>>) (List) all)));
+    private Function<Object[], Object> allHosts(Class<?> state) {
+        var hosts =
+                IntStream.range(0, space.hosts())
+                        .filter(host -> state.isAssignableFrom(space.instance().role(host).state()))
+                        .mapToObj(this::slot)
+                        .toList();
+        return values -> new Hosts((List) hosts.stream().map(it -> it.apply(values)).toList());
     }
 
-    private Part abstraction(ClaimType refinement) {
-        int first = axes.size();
-        var inner = new ClaimHeader(space, refinement);
-        if (!inner.crowds.isEmpty()) {
-            throw new InductionException(
-                    ("refinement %s reads a set of packets, which induction does not"
-                                    + " support. Omit claim %s, which uses its abstract state.")
-                            .formatted(refinement.name(), type.name()));
-        }
-        axes.addAll(inner.axes);
-        return new Part(
-                first,
-                inner.axes.size(),
-                (elements, _) ->
-                        inner.claims(elements, List.of()).stream()
-                                .map(claim -> ((Refinement<?>) claim).abstraction())
-                                .toList());
+    private Function<Object[], Object> abstraction(ClaimType refinement) {
+        var inner = refinement.components().stream().map(this::part).toList();
+        return values -> {
+            var components = inner.stream().map(part -> part.apply(values)).toArray();
+            return ((Refinement<?>) Records.construct(refinement.record(), components))
+                    .abstraction();
+        };
     }
 
-    ClaimType type() {
-        return type;
-    }
-
-    List<ClaimAxis> axes() {
+    List<Axis> axes() {
         return axes;
     }
 
-    /// The ways to choose whose packets are said something of all at once: one, without any, when the
-    /// claim is about single packets alone.
-    List<List<PacketGroup>> crowds() {
-        return Lists.cartesianProduct(crowds);
+    /// Returns the indices of the axes whose values are [PacketGroup]s. The caller replaces each
+    /// group by a subset before it instantiates the claim.
+    List<Integer> groups() {
+        return groups;
     }
 
-    boolean isAboutCrowds() {
-        return !crowds.isEmpty();
+    /// Returns the number of combinations of the axes' values.
+    double tuples() {
+        return axes.stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
     }
 
-    /// The records with these elements, one for each value of its parameters.
-    ///
-    /// @param together what is there of each crowd
-    List<Claim> claims(List<Object> elements, List<Object> together) {
-        var ranges = new ArrayList<List<?>>();
-        for (var part : parts) {
-            var own = elements.subList(part.first, part.first + part.count);
-            ranges.add(part.values.apply(own, together));
+    Claim claim(Object[] values) {
+        var components = new Object[parts.size()];
+        for (int i = 0; i < components.length; i++) {
+            components[i] = parts.get(i).apply(values);
         }
-        return Lists.cartesianProduct(ranges).stream()
-                .<Claim>map(tuple -> Records.construct(constructor, tuple.toArray()))
-                .toList();
+        return Records.construct(constructor, components);
+    }
+
+    /// Runs model code, and returns `otherwise` if it throws.
+    <T> T evaluate(Supplier<T> code, T otherwise) {
+        try {
+            return HangGuard.ask(() -> Mistake.Site.of(type.record(), "holds"), code);
+        } catch (RuntimeException | StackOverflowError | AssertionError _) {
+            return otherwise;
+        }
     }
 }

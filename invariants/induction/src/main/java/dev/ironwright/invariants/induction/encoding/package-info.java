@@ -1,4 +1,4 @@
-/// Encodes invariants as finite constraints for the induction solver. See [Conjunct].
+/// Encodes claims as formulas by evaluating them on all type-correct values. See [ClaimEncoder].
 @NullMarked
 package dev.ironwright.invariants.induction.encoding;
 

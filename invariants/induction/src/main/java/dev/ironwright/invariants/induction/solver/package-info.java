@@ -1,4 +1,4 @@
-/// Uses the Choco constraint solver to find counterexamples to induction. See [CaseSearch].
+/// Finds counterexamples to induction with an incremental SAT solver. See [Problem].
 @NullMarked
 package dev.ironwright.invariants.induction.solver;
 

@@ -10,6 +10,7 @@ import dev.ironwright.invariants.induction.InductionReport.Consecution;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Sentence;
@@ -25,6 +26,7 @@ import dev.ironwright.protocols.At;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Builds the report of an induction check: a matrix of invariants and actions, and the
@@ -73,7 +75,7 @@ public record InductionDocument(InductionReport result) {
                 "%s (%s, %s)"
                         .formatted(
                                 status.text(),
-                                count(cell.cases(), "case"),
+                                count(cell.cases(), "transition"),
                                 Words.duration(cell.time())));
         if (cell.answer() instanceof InductionAnswer.Unknown(var why)) {
             out.text(why);
@@ -149,7 +151,10 @@ public record InductionDocument(InductionReport result) {
                             .map(it -> it.what() + ": " + count(it.values()))
                             .toList());
         }
+        domains(result.domains(), out);
         result.copies().forEach(each -> out.text(each.words()));
+        refinements(result, out);
+        dependencies(result.needs(), out);
         result.undecided()
                 .forEach((why, what) -> out.warn(why + ". Undecided: " + String.join("; ", what)));
         for (var each : result.initiation()) {
@@ -229,8 +234,6 @@ public record InductionDocument(InductionReport result) {
                             + forAny(any);
             case RelevantPart.Present(var packet, var any) ->
                     "in the network: " + ValueText.of(packet) + forAny(any);
-            case RelevantPart.Missing(long candidates) ->
-                    "absent: " + count(candidates, "candidate") + " that would satisfy the claim";
         };
     }
 
@@ -248,7 +251,74 @@ public record InductionDocument(InductionReport result) {
         }
         var assumed = result.assumptions().isEmpty() ? "" : ", under the listed assumptions";
         return result.isInductive()
-                ? Sentence.good("inductive", " within the bounds" + assumed + ": " + figures)
+                ? Sentence.good(
+                        "inductive",
+                        " within the bounds"
+                                + qualifier(result.domains())
+                                + assumed
+                                + ": "
+                                + figures)
                 : Sentence.careful("unknown", ": not everything was decided; " + figures);
+    }
+
+    static void domains(List<FieldDomain> domains, DocumentBuilder out) {
+        out.items(
+                "Domains derived from exploration",
+                domains.stream()
+                        .filter(it -> !it.restricted())
+                        .map(it -> it.field() + ": " + it.values())
+                        .toList());
+        domains.stream()
+                .filter(FieldDomain::restricted)
+                .forEach(it ->
+                        out.warn(
+                                "the domain of %s is too large, so it has %s"
+                                        .formatted(
+                                                it.field(), it.values().replaceFirst("\\.$", ""))));
+    }
+
+    /// Returns the words that limit a verdict to the domains that were used.
+    static String qualifier(List<FieldDomain> domains) {
+        if (domains.stream().anyMatch(FieldDomain::restricted)) {
+            return " and the restricted domains";
+        }
+        return domains.isEmpty() ? "" : " and the derived domains";
+    }
+
+    static void refinements(InductionReport report, DocumentBuilder out) {
+        report.refinements()
+                .forEach((name, answer) -> {
+                    var hint = ". Add --property %s to induct ".formatted(name);
+                    switch (answer) {
+                        case InductionAnswer.Holds _ ->
+                                out.text(
+                                        Severity.GOOD,
+                                        1,
+                                        "refinement " + name + " follows from the invariants");
+                        case InductionAnswer.Broken _ ->
+                                out.text(
+                                        Severity.CAUTION,
+                                        1,
+                                        "refinement "
+                                                + name
+                                                + " does not follow from these invariants"
+                                                + hint
+                                                + "to see why.");
+                        case InductionAnswer.Unknown(var why) ->
+                                out.text(
+                                        "refinement "
+                                                + name
+                                                + " was not checked: "
+                                                + why.replaceFirst("\\.$", "")
+                                                + ".");
+                    }
+                });
+    }
+
+    static void dependencies(Map<String, List<String>> needs, DocumentBuilder out) {
+        if (needs.values().stream().anyMatch(others -> !others.isEmpty())) {
+            out.heading("Dependencies");
+            needs.forEach((name, others) -> out.items(name + " needs", others));
+        }
     }
 }

@@ -1,0 +1,180 @@
+package dev.ironwright.invariants.induction;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.counterexample.Counterexample;
+import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.Reachability;
+import dev.ironwright.invariants.induction.counterexample.Relevance;
+import dev.ironwright.invariants.induction.counterexample.Replay;
+import dev.ironwright.invariants.induction.domain.GlobalStates;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.lemma.JavaText;
+import dev.ironwright.invariants.induction.lemma.Language;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.induction.lemma.LemmaText;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.sample.NearbyBounds;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Explains counterexamples to induction: the parts that matter, whether they are reachable, and a
+/// lemma that excludes them.
+final class Diagnosis {
+    private static final Duration TIME_FOR_SUGGESTIONS = Duration.ofSeconds(10);
+
+    private static final int TRAINING_INSTANCES = 12;
+
+    private final Problem problem;
+    private final Reachability reachability;
+    private final Supplier<LemmaFinder> finder;
+    private final JavaText java;
+    private final Set<String> taken;
+    private final Map<String, Reach> searches = new HashMap<>();
+    private final Map<Lemma, String> suggested = new LinkedHashMap<>();
+
+    /// A broken proof obligation, with the solver's query and its confirmed solution.
+    record Failure(ClaimQuery ask, Query query, FactStep step, Counterexample example) {}
+
+    Diagnosis(Problem problem, Reachability reachability, Supplier<Sample> sample) {
+        this.problem = problem;
+        this.reachability = reachability;
+        var instance = problem.space().instance();
+        java = new JavaText(instance.model().type(), _ -> true);
+        taken = LemmaFinder.takenNames(instance.model());
+        finder =
+                Suppliers.memoize(() -> {
+                    var samples = new ArrayList<>(List.of(sample.get()));
+                    new NearbyBounds(instance.claiming(List.of()))
+                            .training().stream()
+                                    .limit(TRAINING_INSTANCES)
+                                    .forEach(other -> samples.add(new Sample(other)));
+                    return new LemmaFinder(problem.space(), samples, java, Language.STAGES.get(1));
+                });
+    }
+
+    void explain(List<Failure> failures, BiConsumer<ClaimQuery, InductionAnswer> out) {
+        var claims =
+                failures.stream()
+                        .map(failure -> failure.ask.claim())
+                        .filter(name -> !name.equals(InductionReport.TYPES))
+                        .distinct()
+                        .toList();
+        if (!claims.isEmpty()) {
+            var together = reachability.ofViolation(claims);
+            if (claims.size() == 1 || !(together instanceof Reach.Reachable)) {
+                claims.forEach(claim -> searches.put(claim, together));
+            }
+        }
+        var explained = new LinkedHashMap<Failure, Counterexample>();
+        for (var failure : failures) {
+            var example = classified(failure);
+            explained.put(failure, example);
+            out.accept(failure.ask, new InductionAnswer.Broken(example));
+        }
+        explained.values().removeIf(example -> example.reach() instanceof Reach.Reachable);
+        HangGuard.within(
+                reachability.budget().part(TIME_FOR_SUGGESTIONS),
+                () ->
+                        explained.forEach((failure, example) ->
+                                out.accept(
+                                        failure.ask,
+                                        new InductionAnswer.Broken(
+                                                example.withSkeleton(suggestion(failure.step))))));
+    }
+
+    private Counterexample classified(Failure failure) {
+        var claim = failure.ask.claim();
+        var reach = searches.computeIfAbsent(claim, this::search);
+        if (reach instanceof Reach.Reachable(var trace)) {
+            var last =
+                    trace.transitions().isEmpty()
+                            ? Optional.<Step>empty()
+                            : Optional.of(trace.transitions().getLast().step());
+            if (failure.ask.action().isEmpty()
+                    || failure.ask.action().equals(last.map(Moves::actionOf))) {
+                return reached(failure, trace).withReach(reach);
+            }
+            reach =
+                    new Reach.Unknown(
+                            "another step or an initial state violates " + claim + " first");
+        }
+        return failure.example
+                .withPattern(Relevance.of(problem, failure.query, failure.step))
+                .withReach(reach);
+    }
+
+    private Reach search(String claim) {
+        if (!claim.equals(InductionReport.TYPES)) {
+            return reachability.ofViolation(List.of(claim));
+        }
+        return reachability.ofFact(fact ->
+                switch (fact) {
+                    case SecondCopy _, Environment _ -> false;
+                    case At<?> host -> !problem.space().isDeclared(host.state());
+                    default -> !problem.space().isDeclared(fact);
+                });
+    }
+
+    /// Replaces the solver's counterexample by the end of a real execution.
+    private Counterexample reached(Failure failure, Trace trace) {
+        boolean stepped = failure.query.actions().isPresent() && trace.length() > 1;
+        var end =
+                stepped
+                        ? new Trace(
+                                trace.states().get(trace.length() - 2),
+                                List.of(trace.transitions().getLast()))
+                        : new Trace(trace.last(), List.of());
+        var replay = new Replay(problem.space());
+        var step =
+                new GlobalStates(problem.space())
+                        .facts(end.initial())
+                        .flatMap(facts -> problem.solver().evaluate(failure.query, facts));
+        var pattern =
+                step.map(it -> problem.solver().simplify(failure.query, it))
+                        .map(it -> Relevance.of(problem, failure.query, it))
+                        .orElse(List.of());
+        return replay.violating(end, failure.ask.claim())
+                .or(() -> step.flatMap(it -> replay.of(it, failure.ask.claim())))
+                .orElseGet(() -> Counterexample.of(end, Optional.empty(), Optional.empty()))
+                .withPattern(pattern);
+    }
+
+    private String suggestion(FactStep step) {
+        var space = problem.space();
+        for (var known : suggested.entrySet()) {
+            if (known.getKey().violation(space).holds(step.before())) {
+                return known.getValue();
+            }
+        }
+        return finder.get()
+                .excluding(space, step.before(), problem.solver().essentialFacts(step))
+                .filter(lemma -> lemma.singleCopyOf().isEmpty())
+                .map(lemma -> suggested.computeIfAbsent(lemma, this::text))
+                .orElse("");
+    }
+
+    private String text(Lemma lemma) {
+        var text = new LemmaText(lemma);
+        return text.record(text.name(taken), java);
+    }
+}

@@ -1,0 +1,306 @@
+package dev.ironwright.invariants.induction;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.Reachability;
+import dev.ironwright.invariants.induction.counterexample.Replay;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.encoding.RefinementEncoder;
+import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Decides the proof obligations of an induction check, and records each result as it is found.
+final class Obligations {
+    private static final int MAX_WIDENINGS = 12;
+    private static final int WIDENING_SHARE = 4;
+
+    private final Instance instance;
+    private final InductionRequest request;
+    private final TimeBudget budget;
+    private final InductionResults results;
+    private final Induction.Listener listener;
+    private final Reachability reachability;
+    private final Supplier<Sample> sample;
+    private final Map<Class<?>, Reach> copySearches = new HashMap<>();
+    private final List<Diagnosis.Failure> failures = new ArrayList<>();
+
+    Obligations(
+            Instance instance,
+            InductionRequest request,
+            TimeBudget budget,
+            InductionResults results,
+            Induction.Listener listener) {
+        this.instance = instance;
+        this.request = request;
+        this.budget = budget;
+        this.results = results;
+        this.listener = listener;
+        reachability = new Reachability(instance, request.plan(), budget);
+        sample = Suppliers.memoize(() -> new Sample(instance.claiming(List.of())));
+    }
+
+    void decide() {
+        HangGuard.look();
+        listener.on(0, 0, "initial states");
+        new InitiationCheck(instance).of(request.invariants()).forEach(results::tell);
+        var hypothesis = closedHypothesis();
+        var problem = hypothesis.problem();
+        var replay = new Replay(problem.space());
+        var names = new LinkedHashSet<>(request.invariants());
+        names.add(InductionReport.TYPES);
+        var open = new ArrayList<Runnable>();
+        names.forEach(name -> open.add(() -> consecution(hypothesis, replay, name)));
+        request.properties().forEach(name -> open.add(() -> implication(hypothesis, replay, name)));
+        // A hard obligation must not use up the time of the easy ones.
+        open.removeIf(task -> HangGuard.within(budget.part(request.limits().problem()), task));
+        open.forEach(Runnable::run);
+        if (results.report().isInductive()) {
+            refinements(hypothesis, replay);
+        }
+        listener.on(0, 0, "dependencies between invariants");
+        HangGuard.within(budget.part(request.limits().problem()), () -> dependencies(hypothesis));
+        results.tell(hypothesis.copies(), problem.solver().calls());
+        if (!failures.isEmpty()) {
+            listener.on(0, 0, "reachable states");
+            new Diagnosis(problem, reachability, sample).explain(failures, results::tell);
+        }
+    }
+
+    /// Prepares the problem, and enlarges derived domains until the steps stay within them. That is
+    /// pointless once an invariant is known to be broken.
+    private Hypothesis closedHypothesis() {
+        var observed = new ObservedValues(sample);
+        var hypothesis = prepare(observed);
+        var widening = budget.part(budget.left().dividedBy(WIDENING_SHARE));
+        for (int round = 0; round < MAX_WIDENINGS && !widening.isOver(); round++) {
+            var current = hypothesis;
+            var actions = Optional.of(Set.copyOf(Moves.actions(instance)));
+            if (current.solve(Formula.ESCAPES, actions).isEmpty()
+                    || current.invariants().values().stream()
+                            .anyMatch(it -> current.solve(Formula.next(it), actions).isPresent())
+                    || !current.problem().widen(current.excluded())) {
+                break;
+            }
+            try {
+                hypothesis = prepare(observed);
+            } catch (InductionException _) {
+                break; // The larger domains are too large, so the types remain undecided.
+            }
+        }
+        return hypothesis;
+    }
+
+    private Hypothesis prepare(ObservedValues observed) {
+        listener.on(0, 0, "type-correct states and steps");
+        var problem = Problem.fitting(instance, observed, request.limits());
+        for (var name : request.invariants()) {
+            listener.on(0, 0, "encoding claim " + name);
+            problem.violation(name);
+        }
+        var claims =
+                Stream.concat(request.invariants().stream(), request.properties().stream())
+                        .toList();
+        if (claims.stream().allMatch(it -> !isRefinement(it) && problem.violation(it).isEmpty())) {
+            throw new InductionException(problem.refusal(claims.getFirst()));
+        }
+        results.tell(problem.space());
+        return new Hypothesis(problem, request.invariants(), this::searchForCopies);
+    }
+
+    private Reach searchForCopies(Class<?> kind) {
+        return copySearches.computeIfAbsent(
+                kind,
+                _ ->
+                        reachability.ofFact(fact ->
+                                fact instanceof SecondCopy(var packet)
+                                        && packet.message().getClass() == kind));
+    }
+
+    private boolean isRefinement(String name) {
+        return instance.model().claim(name).orElseThrow().is(Refinement.class);
+    }
+
+    /// Asks for a violating step of any action, and then of any action that is still undecided.
+    private void consecution(Hypothesis hypothesis, Replay replay, String claim) {
+        var problem = hypothesis.problem();
+        var open = new LinkedHashSet<>(Moves.actions(instance));
+        open.removeIf(action -> results.isDecided(new ClaimQuery(claim, Optional.of(action))));
+        var goal =
+                claim.equals(InductionReport.TYPES)
+                        ? Optional.of(Formula.ESCAPES)
+                        : problem.violation(claim).map(Formula::next);
+        listener.on(results.decided(), results.asks().size(), claim);
+        while (!open.isEmpty()) {
+            var start = budget.elapsed();
+            var found = goal.flatMap(it -> hypothesis.solve(it, Optional.of(Set.copyOf(open))));
+            var decided = found.flatMap(FactStep::action).map(List::of).orElse(List.copyOf(open));
+            var time = budget.elapsed().minus(start).dividedBy(decided.size());
+            for (var action : decided) {
+                var ask = new ClaimQuery(claim, Optional.of(action));
+                results.spent(ask, problem.moves().count(action), time);
+                results.tell(hypothesis.copies(), problem.solver().calls());
+                results.tell(
+                        ask,
+                        goal.isEmpty()
+                                ? new InductionAnswer.Unknown(problem.refusal(claim))
+                                : answer(hypothesis, replay, ask, goal.get(), found));
+                open.remove(action);
+            }
+        }
+    }
+
+    private void implication(Hypothesis hypothesis, Replay replay, String property) {
+        var ask = new ClaimQuery(property, Optional.empty());
+        listener.on(results.decided(), results.asks().size(), property);
+        var start = budget.elapsed();
+        var answer =
+                request.invariants().contains(property)
+                        ? new InductionAnswer.Holds()
+                        : implied(hypothesis, replay, ask);
+        results.spent(ask, 0, budget.elapsed().minus(start));
+        results.tell(hypothesis.copies(), hypothesis.problem().solver().calls());
+        results.tell(ask, answer);
+    }
+
+    private InductionAnswer implied(Hypothesis hypothesis, Replay replay, ClaimQuery ask) {
+        var problem = hypothesis.problem();
+        var name = ask.claim();
+        if (!isRefinement(name)) {
+            return problem.violation(name)
+                    .map(it ->
+                            answer(
+                                    hypothesis,
+                                    replay,
+                                    ask,
+                                    it,
+                                    hypothesis.solve(it, Optional.empty())))
+                    .orElseGet(() -> new InductionAnswer.Unknown(problem.refusal(name)));
+        }
+        for (var state : problem.space().initial()) {
+            var trace = new Trace(state, List.of());
+            var initial = replay.violating(trace, name);
+            if (initial.isPresent()) {
+                return new InductionAnswer.Broken(
+                        initial.get().withReach(new Reach.Reachable(trace)));
+            }
+        }
+        try {
+            var goal =
+                    RefinementEncoder.violation(
+                            problem.space(), instance.model().claim(name).orElseThrow());
+            var found = hypothesis.solve(goal, Optional.of(Set.copyOf(Moves.actions(instance))));
+            return answer(hypothesis, replay, ask, goal, found);
+        } catch (InductionException e) {
+            return new InductionAnswer.Unknown(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Tries the refinements that were not requested. They do not affect the verdict.
+    private void refinements(Hypothesis hypothesis, Replay replay) {
+        for (var claim : instance.model().claims()) {
+            if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
+                listener.on(0, 0, "refinement " + claim.name());
+                var ask = new ClaimQuery(claim.name(), Optional.empty());
+                HangGuard.within(
+                        budget.part(request.limits().problem()),
+                        () -> results.refines(claim.name(), implied(hypothesis, replay, ask)));
+            }
+        }
+        failures.clear();
+    }
+
+    private InductionAnswer answer(
+            Hypothesis hypothesis,
+            Replay replay,
+            ClaimQuery ask,
+            Formula goal,
+            Optional<FactStep> found) {
+        if (found.isEmpty()) {
+            return new InductionAnswer.Holds();
+        }
+        var problem = hypothesis.problem();
+        var step = found.get();
+        if (step.escape().filter(problem::isWidenable).isPresent()) {
+            return new InductionAnswer.Unknown(
+                    ("the derived domains are not closed: after %s, %s. Add an invariant or a"
+                                    + " constraint that bounds the value")
+                            .formatted(
+                                    step.action().orElseThrow(),
+                                    step.escape().get().description()));
+        }
+        var constraints =
+                instance.model().claims().stream()
+                        .filter(it -> it.is(Constraint.class))
+                        .map(ClaimType::name);
+        var unsupported =
+                Stream.concat(request.invariants().stream(), constraints)
+                        .filter(name -> problem.violation(name).isEmpty())
+                        .toList();
+        var excluding = replay.violated(replay.before(step), unsupported);
+        if (!excluding.isEmpty()) {
+            return new InductionAnswer.Unknown(
+                    "the counterexample found is excluded by %s, which induction does not support"
+                            .formatted(String.join(", ", excluding)));
+        }
+        var confirmed = replay.of(step, ask.claim());
+        if (confirmed.isEmpty()) {
+            return new InductionAnswer.Unknown(
+                    "the model cannot take the step that was found, since induction ignores the"
+                            + " order of packets and the capacity of channels");
+        }
+        var query = new Query(hypothesis.excluded(), goal, step.action().map(Set::of));
+        failures.add(new Diagnosis.Failure(ask, query, step, confirmed.get()));
+        return new InductionAnswer.Broken(confirmed.get());
+    }
+
+    private void dependencies(Hypothesis hypothesis) {
+        var problem = hypothesis.problem();
+        var invariants = hypothesis.invariants();
+        var broken = results.report().broken();
+        for (var name : invariants.keySet()) {
+            if (broken.contains(name) || !results.isPreserved(name)) {
+                continue;
+            }
+            var own = Objects.requireNonNull(invariants.get(name));
+            var others =
+                    invariants.values().stream().filter(it -> !it.equals(own)).distinct().toList();
+            var core =
+                    new HashSet<>(
+                            problem.solver()
+                                    .minimalCore(
+                                            problem.step(hypothesis.excluded(), Formula.next(own)),
+                                            others));
+            results.needs(
+                    name,
+                    invariants.keySet().stream()
+                            .filter(it -> core.remove(invariants.get(it)))
+                            .toList());
+        }
+    }
+}

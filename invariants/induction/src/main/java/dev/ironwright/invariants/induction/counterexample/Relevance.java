@@ -1,0 +1,113 @@
+package dev.ironwright.invariants.induction.counterexample;
+
+import com.google.common.collect.Lists;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.invariants.induction.solver.StepSolver;
+import dev.ironwright.protocols.Packet;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Determines which parts of a counterexample to induction cause it. A field is irrelevant if each
+/// of its values either still causes the violation or is excluded by the invariants.
+public final class Relevance {
+    /// A field is considered relevant if more combinations would have to be tried.
+    private static final int MAX_VARIANTS = 2_000;
+
+    private final StateSpace space;
+    private final StepSolver solver;
+    private final Query query;
+    private final BitSet state;
+    private final Map<Integer, List<Integer>> variants = new LinkedHashMap<>();
+
+    private Relevance(Problem problem, Query query, FactStep step) {
+        space = problem.space();
+        solver = problem.solver();
+        this.query = step.action().map(action -> query.by(Set.of(action))).orElse(query);
+        state = step.before();
+    }
+
+    /// Returns the parts of the first state that matter.
+    ///
+    /// @param step a simplified solution of the query
+    public static List<RelevantPart> of(Problem problem, Query query, FactStep step) {
+        var relevance = new Relevance(problem, query, step);
+        var essential = problem.solver().essentialFacts(step);
+        var parts = new ArrayList<RelevantPart>();
+        step.before().stream()
+                .forEach(fact -> relevance.part(fact, essential.get(fact)).ifPresent(parts::add));
+        return parts;
+    }
+
+    private Optional<RelevantPart> part(int fact, boolean essential) {
+        int slot = space.slotOf(fact);
+        if (space.fact(fact) instanceof SecondCopy(var packet)) {
+            return Optional.of(new RelevantPart.Present(packet, Set.of()));
+        }
+        if (slot >= 0 && !essential && isFree(fact, space.factsOf(slot).boxed().toList())) {
+            variants.remove(fact);
+            return Optional.empty();
+        }
+        var any = new TreeSet<String>();
+        if (Fields.isOpened(content(fact))) {
+            for (var path : Fields.paths(content(fact))) {
+                any.add(path);
+                var peers = slot >= 0 ? space.factsOf(slot) : space.packets();
+                if (!isFree(fact, peers.filter(it -> isAlike(fact, it, any)).boxed().toList())) {
+                    any.remove(path);
+                }
+            }
+        }
+        return Optional.of(
+                slot < 0
+                        ? new RelevantPart.Present(space.packet(fact), any)
+                        : new RelevantPart.Part(space.name(slot), space.fact(fact), any));
+    }
+
+    private Object content(int fact) {
+        return space.fact(fact) instanceof Packet<?> packet ? packet.message() : space.value(fact);
+    }
+
+    private boolean isAlike(int fact, int other, Set<String> except) {
+        return (space.slotOf(fact) >= 0
+                        || space.packet(fact).source().equals(space.packet(other).source())
+                                && space.packet(fact)
+                                        .destination()
+                                        .equals(space.packet(other).destination()))
+                && Fields.alike(content(fact), content(other), except);
+    }
+
+    /// Tests whether a fact can be replaced by any of the others, together with the replacements
+    /// accepted so far, and if so accepts them.
+    private boolean isFree(int fact, List<Integer> replacements) {
+        var tried = new LinkedHashMap<>(variants);
+        tried.put(fact, replacements);
+        if (tried.values().stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
+                > MAX_VARIANTS) {
+            return false;
+        }
+        for (var chosen : Lists.cartesianProduct(List.copyOf(tried.values()))) {
+            HangGuard.look();
+            var variant = (BitSet) state.clone();
+            tried.keySet().forEach(variant::clear);
+            chosen.forEach(variant::set);
+            if (query.admits(variant) && solver.evaluate(query, variant).isEmpty()) {
+                return false;
+            }
+        }
+        variants.put(fact, replacements);
+        return true;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.ironwright.invariants.induction.domain;
+
+import com.google.common.primitives.Primitives;
+
+import dev.ironwright.protocols.AtMost;
+import dev.ironwright.protocols.In;
+import dev.ironwright.protocols.Range;
+import dev.ironwright.protocols.model.Domains;
+import dev.ironwright.protocols.model.Parameter;
+import dev.ironwright.protocols.model.Records;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reads the domains that a model declares with [In], [Range] and [AtMost], or suggests by naming a
+/// field after a collection in the bounds.
+record Declarations(Domains domains) {
+
+    /// Returns the values of the collection in the bounds that a site refers to, if they have the
+    /// given type. Booleans, enums and host ids have values by default.
+    Optional<List<Object>> listed(Site site, Class<?> type) {
+        if (site.name().isEmpty()) {
+            return Optional.empty();
+        }
+        var in = site.annotation(In.class).map(In::value);
+        var wanted = Primitives.wrap(type);
+        return domains.find(new Parameter(site.name(), type, in))
+                .map(all -> all.stream().map(each -> convert(wanted, each)).distinct().toList())
+                .filter(all -> all.stream().allMatch(wanted::isInstance))
+                .filter(all -> !all.isEmpty() || !isContainer(type));
+    }
+
+    private static boolean isContainer(Class<?> type) {
+        return type == Optional.class
+                || Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type);
+    }
+
+    static Object convert(Class<?> wanted, Object value) {
+        if (!(value instanceof Number number)) return value;
+        if (wanted == Long.class) return number.longValue();
+        if (wanted == Integer.class) return Math.toIntExact(number.longValue());
+        if (wanted == Short.class) return number.shortValue();
+        return wanted == Byte.class ? (Object) number.byteValue() : number;
+    }
+
+    /// Returns the values that an explicit [In] annotation allows.
+    Optional<List<Object>> in(Site site, Class<?> type) {
+        return site.annotation(In.class).flatMap(_ -> listed(site, type));
+    }
+
+    Optional<Range> range(Site site, Class<?> type) {
+        return site.annotation(Range.class)
+                .filter(_ ->
+                        Set.of(Long.class, Integer.class, Short.class, Byte.class)
+                                .contains(Primitives.wrap(type)));
+    }
+
+    Optional<Integer> atMost(Site site) {
+        return site.annotation(AtMost.class).map(AtMost::value).map(text -> number(site, text));
+    }
+
+    private int number(Site site, String text) {
+        if (text.matches("\\d{1,6}")) {
+            return Integer.parseInt(text);
+        }
+        return domains.said(text)
+                .filter(Number.class::isInstance)
+                .map(n -> ((Number) n).intValue())
+                .orElseThrow(() ->
+                        new InductionException(
+                                ("%s has the invalid annotation @AtMost(\"%s\"). Specify a number"
+                                                + " or the name of a numeric bound.")
+                                        .formatted(site, text)));
+    }
+
+    /// Returns whether a state or message satisfies all annotations of its record.
+    boolean allow(Object value) {
+        return allow(Site.of(value.getClass()), value);
+    }
+
+    boolean allow(Site site, @Nullable Object value) {
+        if (value == null || value.getClass() == domains.bounds().getClass()) {
+            return true;
+        }
+        var listed = in(site, value.getClass());
+        if (listed.isPresent()) {
+            return listed.get().contains(value);
+        }
+        return switch (value) {
+            case Number number ->
+                    range(site, value.getClass()).stream()
+                            .allMatch(it ->
+                                    it.min() <= number.longValue()
+                                            && number.longValue() <= it.max());
+            case Record _ ->
+                    Records.components(value.getClass()).stream()
+                            .allMatch(each -> allow(Site.of(each), Records.get(each, value)));
+            case Optional<?> optional -> allow(site.content(), optional.orElse(null));
+            case Collection<?> all ->
+                    all.size() <= atMost(site).orElse(all.size())
+                            && all.stream().allMatch(each -> allow(site.elements(), each));
+            case Map<?, ?> map ->
+                    map.keySet().stream().allMatch(key -> allow(site.keys(), key))
+                            && map.values().stream().allMatch(it -> allow(site.content(), it));
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,70 @@
+package dev.ironwright.invariants.induction.domain;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Packet;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Optional;
+
+/// Converts between sets of facts and the explorer's states.
+public record GlobalStates(StateSpace space) {
+
+    /// Returns the state with these facts.
+    ///
+    /// @param first the fact of a packet to put at the head of its queue, or -1
+    public GlobalState of(BitSet facts, int first) {
+        var hosts = new ArrayList<At<?>>();
+        var network = new ArrayList<Packet<?>>();
+        facts.stream()
+                .mapToObj(space::fact)
+                .forEach(fact -> {
+                    switch (fact) {
+                        case At<?> host -> hosts.add(host);
+                        case Packet<?> packet -> network.add(packet);
+                        case SecondCopy(var packet) -> network.add(packet);
+                        default -> {}
+                    }
+                });
+        network.sort(Comparator.comparing(Packet::toString));
+        if (first >= 0 && network.remove(space.packet(first))) {
+            network.addFirst(space.packet(first));
+        }
+        return new GlobalState(
+                hosts,
+                network,
+                value(facts, space.sharedSlot()),
+                value(facts, space.ghostSlot()),
+                value(facts, space.environmentSlot()).map(Environment.class::cast));
+    }
+
+    private Optional<Object> value(BitSet facts, int slot) {
+        return slot < 0
+                ? Optional.empty()
+                : Optional.of(space.value(facts.nextSetBit(space.first(slot))));
+    }
+
+    /// Returns the facts of a state, or nothing if it is outside the domains.
+    public Optional<BitSet> facts(GlobalState state) {
+        var ids = new ArrayList<Integer>();
+        for (int host = 0; host < space.hosts(); host++) {
+            ids.add(space.id(host, state.hosts().get(host).state()));
+        }
+        state.shared().ifPresent(value -> ids.add(space.id(space.sharedSlot(), value)));
+        state.ghost().ifPresent(value -> ids.add(space.id(space.ghostSlot(), value)));
+        if (space.environmentSlot() >= 0) {
+            ids.add(space.id(space.environmentSlot(), state.environment().orElseThrow()));
+        }
+        for (var packet : state.network()) {
+            int id = space.id(packet);
+            ids.add(id >= 0 && ids.contains(id) ? id + 1 : id);
+        }
+        return ids.contains(-1)
+                ? Optional.empty()
+                : Optional.of(ids.stream().collect(BitSet::new, BitSet::set, BitSet::or));
+    }
+}

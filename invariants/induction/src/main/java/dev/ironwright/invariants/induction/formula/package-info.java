@@ -1,0 +1,5 @@
+/// Propositional formulas over the facts of a state. See [Formula] and [Facts].
+@NullMarked
+package dev.ironwright.invariants.induction.formula;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,297 @@
+package dev.ironwright.invariants.induction.inference;
+
+import com.google.common.collect.Comparators;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.counterexample.Reach;
+import dev.ironwright.invariants.induction.counterexample.Reachability;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.lemma.JavaText;
+import dev.ironwright.invariants.induction.lemma.Language;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.induction.sample.NearbyBounds;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Runs an inference: searches for a violation, samples several instances, strengthens the
+/// properties in increasingly rich languages, and tests the lemmas at other bounds.
+public final class Inferrer {
+    private static final long FIRST_SEARCH_STATES = 100_000;
+    private static final int VALIDATION_INSTANCES = 2;
+    private static final int TRAINING_STATES = 80_000;
+    private static final int MAX_PROVERS = 12;
+    private static final int MAX_RETRIES = 2;
+    private static final Duration TIME_FOR_LARGER = Duration.ofSeconds(10);
+    private static final int LARGER_VALUES = 5_000;
+    private static final int LARGER_TUPLES = 10_000_000;
+
+    private final Instance instance;
+    private final InferenceRequest request;
+    private final TimeBudget budget;
+    private final Consumer<String> progress;
+    private final JavaText java;
+    private final Set<String> taken;
+    private final List<Sample> training = new ArrayList<>();
+    private final List<InferenceOutcome.Exploration> unsafe = new ArrayList<>();
+    private volatile @Nullable InferenceOutcome outcome;
+    private volatile Optional<InferenceOutcome.Breach> lastBreach = Optional.empty();
+
+    /// @param instance the instance with only the properties and constraints as its claims
+    /// @param taken the names that new records must not have
+    public Inferrer(
+            Instance instance,
+            InferenceRequest request,
+            TimeBudget budget,
+            Set<String> taken,
+            Consumer<String> progress) {
+        this.instance = instance;
+        this.request = request;
+        this.budget = budget;
+        this.taken = taken;
+        this.progress = progress;
+        java = new JavaText(instance.model().type(), request.imported());
+    }
+
+    /// Returns the best result so far. Any thread may call this.
+    public InferenceOutcome outcome() {
+        var known = outcome;
+        return known != null ? known : new InferenceOutcome.Unknown(budget.why(), lastBreach);
+    }
+
+    public void run() {
+        HangGuard.look();
+        progress.accept("searching for a violation");
+        var reach = search(Math.min(FIRST_SEARCH_STATES, request.plan().maxStates()));
+        var sample = new Sample(instance);
+        if (outcome == null) {
+            sample.violation().ifPresent(this::violated);
+        }
+        if (outcome != null) {
+            return;
+        }
+        progress.accept("type-correct states and steps");
+        var observed = new ObservedValues(() -> sample);
+        var problem = Problem.fitting(instance, observed, request.limits());
+        var prover = new Prover(problem, observed, request.limits(), request.properties());
+        progress.accept("exploring other bounds");
+        training.add(sample);
+        for (var other : new NearbyBounds(instance).training()) {
+            if (training.stream().mapToInt(Sample::states).sum() < TRAINING_STATES) {
+                safeSample(other).ifPresent(training::add);
+            }
+        }
+        boolean gaveUp = false;
+        for (var language : Language.STAGES) {
+            var stage =
+                    "lemmas over up to %d components%s: "
+                            .formatted(
+                                    language.components(),
+                                    language.arithmetic() ? " with arithmetic" : "");
+            var finder = new LemmaFinder(prover.problem().space(), training, java, language);
+            var search = new Strengthening(finder, text -> progress.accept(stage + text));
+            prover.forgetProofs();
+            var closure = search.run(List.of(prover));
+            if (closure.open().isEmpty()) {
+                generalize(search, prover, closure.needed());
+                return;
+            }
+            var open = closure.open().get();
+            gaveUp = search.gaveUp();
+            if (gaveUp) {
+                break;
+            }
+            var claim = open.goal() instanceof Goal.Property(var name) ? name : "(types)";
+            lastBreach = Optional.of(prover.breach(claim, open.step()));
+        }
+        fail(reach, gaveUp);
+    }
+
+    private void fail(Reach first, boolean gaveUp) {
+        Function<Reach, InferenceOutcome> failure =
+                reach ->
+                        gaveUp
+                                ? new InferenceOutcome.Unknown(
+                                        "too many lemmas were tried. Add helper methods or"
+                                            + " invariants that express the protocol's key ideas",
+                                        lastBreach)
+                                : new InferenceOutcome.NoInvariant(lastBreach.orElseThrow(), reach);
+        outcome = failure.apply(first);
+        if (first instanceof Reach.Unknown && request.plan().maxStates() > FIRST_SEARCH_STATES) {
+            progress.accept("searching for a violation");
+            var reach = search(request.plan().maxStates());
+            if (!(reach instanceof Reach.Reachable)) {
+                outcome = failure.apply(reach);
+            }
+        }
+    }
+
+    private Reach search(long states) {
+        var report =
+                new Reachability(instance, request.plan().withMaxStates(states), budget)
+                        .check(request.properties());
+        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
+            throw mistake.asException();
+        }
+        if (report.verdict() instanceof Verdict.Violated violated) {
+            outcome =
+                    new InferenceOutcome.Violated(
+                            violated.property(), violated.tuple(), violated.trace());
+        }
+        return Reachability.of(report);
+    }
+
+    private void violated(Trace trace) {
+        var violation = new StateClaims(instance).violation(trace.last()).orElseThrow();
+        outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
+    }
+
+    /// Explores other bounds. If a property fails there, nothing can be learned from them.
+    private Optional<Sample> safeSample(Instance other) {
+        var sample = new Sample(other);
+        if (sample.violation().isEmpty()) {
+            return Optional.of(sample);
+        }
+        try {
+            var violation = new StateClaims(other).violation(sample.violation().get().last());
+            unsafe.add(
+                    exploration(
+                            sample,
+                            violation.map(StateClaims.Violation::property).stream().toList()));
+        } catch (MistakeException _) {
+            // A claim fails to evaluate, so the model does not support these bounds.
+        }
+        return Optional.empty();
+    }
+
+    private static InferenceOutcome.Exploration exploration(Sample sample, List<String> violated) {
+        return new InferenceOutcome.Exploration(
+                sample.instance(), sample.states(), sample.isComplete(), violated);
+    }
+
+    /// Each phase publishes a valid result, so that the time limit loses only improvements.
+    private void generalize(Strengthening search, Prover base, Set<Lemma> first) {
+        var provers = new ArrayList<>(List.of(base));
+        publish(new Proof(provers, first, java, taken), search, List.of(), false);
+        var lemmas = addLargerInstances(search, provers, first);
+        var fresh = new NearbyBounds(instance).validation().iterator();
+        for (int attempt = 0; ; attempt++) {
+            progress.accept("removing lemmas that are not needed");
+            var pruning = new Pruning(provers, lemmas);
+            boolean minimal =
+                    HangGuard.within(budget.part(budget.left().dividedBy(2)), pruning::run);
+            var proof =
+                    new Proof(provers, Closure.of(provers, pruning.kept()).needed(), java, taken);
+            publish(proof, search, List.of(), minimal);
+            progress.accept("exploring bounds that were not learned from");
+            var samples = new ArrayList<Sample>();
+            while (samples.size() < VALIDATION_INSTANCES && fresh.hasNext()) {
+                safeSample(fresh.next()).ifPresent(samples::add);
+            }
+            var validated =
+                    samples.stream().map(it -> exploration(it, proof.violatedIn(it))).toList();
+            progress.accept("dependencies between lemmas");
+            proof.explain();
+            outcome = proof.outcome(evidence(proof, search, validated, minimal));
+            if (attempt == MAX_RETRIES
+                    || validated.stream().allMatch(it -> it.violated().isEmpty())) {
+                return;
+            }
+            samples.forEach(search::learn);
+            var closure = search.run(provers);
+            if (closure.open().isPresent()) {
+                return;
+            }
+            lemmas = closure.needed();
+        }
+    }
+
+    private void publish(
+            Proof proof,
+            Strengthening search,
+            List<InferenceOutcome.Exploration> validated,
+            boolean minimal) {
+        proof.verify();
+        outcome = proof.outcome(evidence(proof, search, validated, minimal));
+    }
+
+    private InferenceOutcome.Evidence evidence(
+            Proof proof,
+            Strengthening search,
+            List<InferenceOutcome.Exploration> validated,
+            boolean minimal) {
+        return new InferenceOutcome.Evidence(
+                proof.provers().stream().map(it -> it.problem().space().instance()).toList(),
+                search.samples().stream().map(it -> exploration(it, List.of())).toList(),
+                Stream.concat(validated.stream(), unsafe.stream()).toList(),
+                minimal);
+    }
+
+    /// Extends the lemmas to the larger instances that are cheap enough, and adds their provers.
+    private Set<Lemma> addLargerInstances(
+            Strengthening search, List<Prover> provers, Set<Lemma> first) {
+        var time =
+                Comparators.min(
+                        Comparators.max(TIME_FOR_LARGER, budget.elapsed()),
+                        budget.left().dividedBy(3));
+
+        var best = new ArrayList<>(List.of(first));
+        HangGuard.within(
+                budget.part(time),
+                () -> {
+                    for (var sample : training.subList(1, training.size())) {
+                        var prover =
+                                provers.size() < MAX_PROVERS
+                                        ? proverFor(sample)
+                                        : Optional.<Prover>empty();
+                        if (prover.isPresent()) {
+                            var closure =
+                                    search.run(
+                                            Stream.concat(provers.stream(), prover.stream())
+                                                    .toList());
+                            if (closure.open().isPresent()) {
+                                return;
+                            }
+                            provers.add(prover.get());
+                            best.add(closure.needed());
+                        }
+                    }
+                });
+        return best.getLast();
+    }
+
+    private Optional<Prover> proverFor(Sample sample) {
+        var given = request.limits();
+        var limits =
+                new InductionLimits(LARGER_VALUES, LARGER_TUPLES, given.time(), given.problem());
+        var observed = new ObservedValues(() -> sample);
+        try {
+            var problem = new Problem(sample.instance(), observed, limits);
+            return problem.space().derived().stream().anyMatch(FieldDomain::restricted)
+                    ? Optional.empty()
+                    : Optional.of(new Prover(problem, observed, limits, request.properties()));
+        } catch (InductionException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.ironwright.invariants.induction.inference;
+
+import dev.ironwright.invariants.induction.lemma.JavaText;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.LemmaText;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Answer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Presents an inductive set of lemmas: their names, source, dependencies and counterexamples.
+final class Proof {
+    private final List<Prover> provers;
+    private final Set<Lemma> lemmas;
+    private final JavaText java;
+    private final Map<Goal, String> names = new LinkedHashMap<>();
+    private final Map<Goal, Set<Goal>> needs = new LinkedHashMap<>();
+    private final Map<Lemma, InferenceOutcome.Breach> breaches = new HashMap<>();
+
+    /// @param taken the names that the model uses
+    Proof(List<Prover> provers, Set<Lemma> lemmas, JavaText java, Set<String> taken) {
+        this.provers = List.copyOf(provers);
+        this.lemmas = lemmas;
+        this.java = java;
+        var used = new HashSet<>(taken);
+        for (var goal : provers.getFirst().roots()) {
+            names.put(goal, goal instanceof Goal.Property(var name) ? name : "(types)");
+        }
+        for (var lemma : lemmas) {
+            names.put(
+                    new Goal.Helper(lemma),
+                    lemma.singleCopyOf()
+                            .map(kind -> "(one copy of " + kind.getSimpleName() + ")")
+                            .orElseGet(() -> new LemmaText(lemma).name(used)));
+        }
+    }
+
+    List<Prover> provers() {
+        return provers;
+    }
+
+    /// Checks every goal again under all lemmas, without relying on cached proofs.
+    void verify() {
+        for (var prover : provers) {
+            for (var goal : names.keySet()) {
+                if (prover.problem().solver().solve(prover.query(goal, lemmas))
+                        instanceof Answer.Found) {
+                    throw new IllegalStateException(
+                            "the inferred lemmas do not preserve " + names.get(goal));
+                }
+            }
+        }
+    }
+
+    /// Computes the dependencies, and a counterexample that each lemma excludes.
+    void explain() {
+        for (var goal : names.keySet()) {
+            var all = new LinkedHashSet<Goal>();
+            for (var prover : provers) {
+                var others =
+                        names.keySet().stream()
+                                .filter(it -> !it.equals(goal) && !(it instanceof Goal.Types))
+                                .toList();
+                var own = prover.violation(goal);
+                var optional =
+                        others.stream()
+                                .filter(it -> !all.contains(it))
+                                .map(prover::violation)
+                                .filter(it -> !it.equals(own))
+                                .distinct()
+                                .toList();
+                var core =
+                        new HashSet<>(
+                                prover.problem()
+                                        .solver()
+                                        .minimalCore(prover.query(goal, lemmas), optional));
+                others.stream().filter(it -> core.remove(prover.violation(it))).forEach(all::add);
+            }
+            needs.put(goal, all);
+        }
+        lemmas.forEach(lemma -> breach(lemma).ifPresent(breach -> breaches.put(lemma, breach)));
+    }
+
+    private Optional<InferenceOutcome.Breach> breach(Lemma lemma) {
+        var others = new LinkedHashSet<>(lemmas);
+        others.remove(lemma);
+        for (var prover : provers) {
+            for (var each : needs.entrySet()) {
+                if (each.getValue().contains(new Goal.Helper(lemma))) {
+                    var step = prover.counterexample(each.getKey(), others);
+                    if (step.isPresent()) {
+                        return Optional.of(prover.breach(name(each.getKey()), step.get()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String name(Goal goal) {
+        return Objects.requireNonNull(names.get(goal));
+    }
+
+    /// Returns the names of the lemmas that are false in a state of a sample.
+    List<String> violatedIn(Sample sample) {
+        return lemmas.stream()
+                .filter(lemma -> sample.find(lemma.violation(sample)).isPresent() || lemma.failed())
+                .map(lemma -> name(new Goal.Helper(lemma)))
+                .toList();
+    }
+
+    InferenceOutcome.Inductive outcome(InferenceOutcome.Evidence evidence) {
+        var inferred = new ArrayList<InferenceOutcome.InferredLemma>();
+        var singleCopies = new ArrayList<String>();
+        for (var lemma : lemmas) {
+            if (lemma.singleCopyOf().isPresent()) {
+                singleCopies.add(lemma.singleCopyOf().get().getSimpleName());
+                continue;
+            }
+            var text = new LemmaText(lemma);
+            var name = name(new Goal.Helper(lemma));
+            inferred.add(
+                    new InferenceOutcome.InferredLemma(
+                            name,
+                            text.comment(),
+                            text.record(name, java),
+                            Optional.ofNullable(breaches.get(lemma))));
+        }
+        var dependencies = new LinkedHashMap<String, List<String>>();
+        needs.forEach(
+                (goal, all) -> dependencies.put(name(goal), all.stream().map(this::name).toList()));
+        return new InferenceOutcome.Inductive(
+                inferred,
+                dependencies,
+                singleCopies,
+                provers.getFirst().problem().space().derived(),
+                evidence);
+    }
+}

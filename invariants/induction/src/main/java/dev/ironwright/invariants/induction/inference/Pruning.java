@@ -1,0 +1,135 @@
+package dev.ironwright.invariants.induction.inference;
+
+import com.google.common.collect.Iterables;
+
+import dev.ironwright.invariants.induction.lemma.Lemma;
+
+import org.chocosolver.solver.Model;
+import org.chocosolver.solver.variables.BoolVar;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Removes lemmas from an inductive set. The set remains inductive if this is interrupted.
+///
+/// Lemmas are first dropped one at a time, the most complex first. That leaves a set from which
+/// none can be removed, but a different subset may be smaller. Choco therefore picks a cheaper
+/// subset that excludes all counterexamples seen so far, and the SAT solver either confirms it or
+/// finds further counterexamples.
+final class Pruning {
+    private static final int MAX_ROUNDS = 15;
+    private static final int MAX_FAILS = 2_000;
+    private static final int COST_OF_A_LEMMA = 400;
+
+    private final List<Prover> provers;
+    private final List<Lemma> candidates;
+    private final List<Requirement> requirements = new ArrayList<>();
+    private Set<Lemma> kept;
+
+    /// Preserving the goal requires one of these lemmas.
+    private record Requirement(Goal goal, List<Lemma> alternatives) {}
+
+    Pruning(List<Prover> provers, Set<Lemma> inductive) {
+        this.provers = provers;
+        candidates = List.copyOf(inductive);
+        kept = inductive;
+    }
+
+    Set<Lemma> kept() {
+        return kept;
+    }
+
+    void run() {
+        dropEach();
+        for (int round = 0; round < MAX_ROUNDS && kept.size() < candidates.size(); round++) {
+            var cheaper = cheaperSubset();
+            if (cheaper.isEmpty()) {
+                return;
+            }
+            if (isInductive(cheaper.get())) {
+                kept = cheaper.get();
+                dropEach();
+            }
+        }
+    }
+
+    private void dropEach() {
+        for (var lemma : kept.stream().sorted(Comparator.comparingInt(it -> -it.cost())).toList()) {
+            var fewer = new LinkedHashSet<>(kept);
+            // A lemma that only supported the dropped one, or depended on it, may go as well.
+            for (var next = lemma; fewer.remove(next); ) {
+                var closure = Closure.of(provers, fewer);
+                if (closure.open().isEmpty()) {
+                    kept = closure.needed();
+                    break;
+                }
+                require(closure.open().get());
+                if (closure.open().get().goal() instanceof Goal.Helper(var broken)) {
+                    next = broken;
+                }
+            }
+        }
+    }
+
+    private void require(Closure.Open open) {
+        var space = open.prover().problem().space();
+        var excluding =
+                candidates.stream().filter(it -> it.violation(space).holds(open.step().before()));
+        requirements.add(new Requirement(open.goal(), excluding.toList()));
+    }
+
+    private boolean isInductive(Set<Lemma> lemmas) {
+        int known = requirements.size();
+        for (var prover : provers) {
+            for (var goal :
+                    Iterables.concat(
+                            prover.roots(), Iterables.transform(lemmas, Goal.Helper::new))) {
+                prover.counterexample(goal, lemmas)
+                        .ifPresent(step -> require(new Closure.Open(prover, goal, step)));
+            }
+            if (requirements.size() > known) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int weight(Lemma lemma) {
+        return COST_OF_A_LEMMA + lemma.cost();
+    }
+
+    private Optional<Set<Lemma>> cheaperSubset() {
+        int limit = kept.stream().mapToInt(Pruning::weight).sum() - 1;
+        if (limit < 0) {
+            return Optional.empty();
+        }
+        var model = new Model();
+        var chosen = model.boolVarArray(candidates.size());
+        for (var requirement : requirements) {
+            model.addClauses(
+                    requirement.alternatives.stream()
+                            .map(lemma -> chosen[candidates.indexOf(lemma)])
+                            .toArray(BoolVar[]::new),
+                    requirement.goal instanceof Goal.Helper(var lemma)
+                            ? new BoolVar[] {chosen[candidates.indexOf(lemma)]}
+                            : new BoolVar[0]);
+        }
+        var total = model.intVar(0, limit, true);
+        model.scalar(chosen, candidates.stream().mapToInt(Pruning::weight).toArray(), "=", total)
+                .post();
+        model.setObjective(Model.MINIMIZE, total);
+        var solver = model.getSolver();
+        solver.limitFail(MAX_FAILS);
+        Optional<Set<Lemma>> best = Optional.empty();
+        while (solver.solve()) {
+            var subset = new LinkedHashSet<>(candidates);
+            subset.removeIf(lemma -> chosen[candidates.indexOf(lemma)].getValue() == 0);
+            best = Optional.of(subset);
+        }
+        return best;
+    }
+}

@@ -1,0 +1,5 @@
+/// Infers lemmas that make properties inductive. See [Inferrer].
+@NullMarked
+package dev.ironwright.invariants.induction.inference;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,188 @@
+package dev.ironwright.invariants.induction.lemma;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+
+import dev.ironwright.invariants.induction.formula.Facts;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.Records;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Finds a lemma that holds in all known states and excludes a given state.
+///
+/// The known states are samples of reachable states, and states that were [assumed][#assume] to be
+/// reachable. Lemmas over fewer components are preferred, then those over the facts that matter,
+/// then shorter ones.
+public final class LemmaFinder {
+    private final Traits traits;
+    private final Language language;
+    private final List<Sample> samples;
+    private final List<State> assumed = new ArrayList<>();
+    private final Map<List<Sort>, Signature> signatures = new HashMap<>();
+    private final List<Sort> valueSorts;
+
+    private record State(Facts facts, BitSet members) {}
+
+    /// A fact of the state to exclude, or a value from the bounds.
+    private record Member(Sort sort, Object value, boolean essential) {}
+
+    /// @param domain the type-correct facts of an instance
+    public LemmaFinder(Facts domain, List<Sample> samples, JavaText java, Language language) {
+        this.samples = new ArrayList<>(samples);
+        this.language = language;
+        traits = new Traits(domain, samples, java);
+        valueSorts = hasCollections(domain) ? traits.valueSorts() : List.of();
+    }
+
+    private static boolean hasCollections(Facts domain) {
+        return IntStream.range(0, domain.size())
+                .mapToObj(id -> Sort.of(domain.fact(id)).type())
+                .distinct()
+                .anyMatch(type -> hasCollections(type, 3));
+    }
+
+    private static boolean hasCollections(Class<?> type, int depth) {
+        return Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type)
+                || depth > 0
+                        && type.isRecord()
+                        && Records.components(type).stream()
+                                .anyMatch(each -> hasCollections(each.getType(), depth - 1));
+    }
+
+    public List<Sample> samples() {
+        return samples;
+    }
+
+    public void learn(Sample sample) {
+        samples.add(sample);
+    }
+
+    /// Requires all further lemmas to hold in a state.
+    public void assume(Facts facts, BitSet state) {
+        assumed.add(new State(facts, state));
+    }
+
+    /// Returns the simplest lemma that a state violates and no known state does.
+    ///
+    /// @param essential the facts of the state that matter
+    public Optional<Lemma> excluding(Facts facts, BitSet state, BitSet essential) {
+        var members = new ArrayList<Member>();
+        state.stream()
+                .forEach(id ->
+                        members.add(
+                                new Member(
+                                        Sort.of(facts.fact(id)),
+                                        facts.fact(id),
+                                        essential.get(id))));
+        for (var sort : valueSorts) {
+            sort.constants(facts.instance()).forEach(it -> members.add(new Member(sort, it, true)));
+        }
+        members.removeIf(member -> !traits.isReadable(member.sort));
+        members.sort(Comparator.comparing(Member::sort, Sort.ORDER));
+        for (int size = 1; size <= language.components(); size++) {
+            var byInessential = new TreeMap<Long, List<List<Member>>>();
+            for (var tuple : tuples(members, size)) {
+                long count = tuple.stream().filter(member -> !member.essential).count();
+                byInessential.computeIfAbsent(count, _ -> new ArrayList<>()).add(tuple);
+            }
+            for (var tuples : byInessential.values()) {
+                var lemma = shortest(facts, tuples);
+                if (lemma.isPresent()) {
+                    return lemma;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<List<Member>> tuples(List<Member> members, int size) {
+        var all = new ArrayList<List<Member>>();
+        if (size <= members.size()) {
+            var indices =
+                    IntStream.range(0, members.size())
+                            .boxed()
+                            .collect(ImmutableSet.toImmutableSet());
+            Sets.combinations(indices, size)
+                    .forEach(some -> all.add(some.stream().sorted().map(members::get).toList()));
+        }
+        all.removeIf(tuple ->
+                tuple.getFirst().sort.kind() == Sort.Kind.VALUE
+                        || size > 1 && tuple.getLast().sort.kind() == Sort.Kind.COPY);
+        return all;
+    }
+
+    private Optional<Lemma> shortest(Facts facts, List<List<Member>> tuples) {
+        Lemma best = null;
+        for (var tuple : tuples) {
+            var signature = signature(tuple.stream().map(Member::sort).toList());
+            var values = tuple.stream().map(Member::value).toList();
+            while (true) {
+                int limit = best == null ? Integer.MAX_VALUE : best.literals().size();
+                var lemma =
+                        signature.excluding(facts.instance().bounds(), values, limit).orElse(null);
+                if (lemma == null || best != null && best.cost() <= lemma.cost()) {
+                    break;
+                }
+                if (holdsInKnownStates(lemma)) {
+                    lemma.violation(facts);
+                    best = lemma.failed() ? best : lemma;
+                }
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /// Checks a lemma, and records the vectors of a state that violates it.
+    private boolean holdsInKnownStates(Lemma lemma) {
+        for (var state : assumed) {
+            if (lemma.violation(state.facts).holds(state.members)) {
+                lemma.signature().observe(state.facts, state.members.stream().toArray());
+                return false;
+            }
+        }
+        for (var sample : samples) {
+            var violating = sample.find(lemma.violation(sample));
+            if (violating.isPresent()) {
+                lemma.signature().observe(sample, sample.state(violating.getAsInt()).toArray());
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Signature signature(List<Sort> sorts) {
+        return signatures.computeIfAbsent(
+                sorts,
+                _ -> {
+                    var signature = new Signature(sorts, traits, language);
+                    samples.forEach(sample -> signature.observe(sample, samples.size()));
+                    return signature;
+                });
+    }
+
+    /// Returns the names that a new record in a model must not have.
+    public static Set<String> takenNames(Model model) {
+        return Stream.concat(
+                        Stream.concat(Stream.of(model.type()), Model.parts(model.type()))
+                                .map(Class::getSimpleName),
+                        model.claims().stream().map(ClaimType::name))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}

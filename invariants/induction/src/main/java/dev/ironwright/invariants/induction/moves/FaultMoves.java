@@ -1,0 +1,157 @@
+package dev.ironwright.invariants.induction.moves;
+
+import com.google.common.primitives.ImmutableIntArray;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.environment.Environments;
+import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.protocols.Environment;
+import dev.ironwright.protocols.Faults;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.Mistake;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Generates the transitions of the environment: packet loss, faults and clock ticks.
+record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
+    static final String CRASH = "(crash)";
+    static final String DUPLICATION = "(packet duplicated)";
+    static final String ENVIRONMENT = "(environment)";
+
+    private static final ImmutableIntArray NONE = ImmutableIntArray.of();
+
+    static List<String> names(Setup setup) {
+        var faults = setup.faults();
+        boolean consumes = setup.network().consumes();
+        var names = new ArrayList<String>();
+        if (setup.network().loses() || consumes && faults.drops() + faults.partitions() > 0) {
+            names.add(Moves.LOSS);
+        }
+        if (consumes && faults.duplicates() > 0) {
+            names.add(DUPLICATION);
+        }
+        if (faults.crashes().stream().anyMatch(each -> each.most() > 0)) {
+            names.add(CRASH);
+        }
+        if (names.contains(CRASH) || faults.partitions() > 0 || faults.clocks().isPresent()) {
+            names.add(ENVIRONMENT);
+        }
+        return names;
+    }
+
+    void generate() {
+        var network = space.instance().setup().network();
+        if (network.loses()) {
+            space.packets().forEach(packet -> add(loss(packet, NONE), NONE, NONE));
+        }
+        if (space.environmentSlot() < 0) {
+            return;
+        }
+        var rules = new Environments(space.instance());
+        var slot = ImmutableIntArray.of(space.environmentSlot());
+        for (int fact : space.factsOf(space.environmentSlot()).toArray()) {
+            var now = (Environment) space.value(fact);
+            for (var next : rules.after(now)) {
+                add(
+                        new Label(ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
+                        fact,
+                        next.after());
+            }
+            for (int host = 0; host < space.hosts(); host++) {
+                var id = space.instance().hosts().get(host);
+                if (StateSpace.mayCrash(now, id)) {
+                    crashes(host, fact, Objects.requireNonNull(rules.crashing().get(id.role())));
+                }
+            }
+            if (network.consumes()) {
+                space.packets().forEach(packet -> channelFaults(packet, fact));
+            }
+        }
+    }
+
+    private Label loss(int packet, ImmutableIntArray slots) {
+        var step = new Step.Drop(space.packet(packet), 0);
+        return new Label(Moves.LOSS, step, slots, packet, true, NONE, false);
+    }
+
+    private void channelFaults(int packet, int fact) {
+        var now = (Environment) space.value(fact);
+        var slot = ImmutableIntArray.of(space.environmentSlot());
+        var value = space.packet(packet);
+        if (!space.instance().setup().network().loses()) {
+            if (!now.connects(value.source(), value.destination())) {
+                add(loss(packet, slot), fact, now);
+            } else if (now.left().drops() > 0) {
+                add(loss(packet, slot), fact, Environments.dropped(now));
+            }
+        }
+        if (now.left().duplicates() > 0) {
+            var step = new Step.Duplicate(value, 0);
+            var copy = ImmutableIntArray.of(packet);
+            add(
+                    new Label(DUPLICATION, step, slot, packet, false, copy, false),
+                    fact,
+                    Environments.doubled(now));
+        }
+    }
+
+    private <H> void crashes(int host, int environment, Faults.Crashes<H> crashes) {
+        work.charge(space.size(host));
+        var id = space.instance().hosts().get(host);
+        var slots = ImmutableIntArray.of(host, space.environmentSlot());
+        int down = id(Environments.crashed((Environment) space.value(environment), id));
+        for (int fact : space.factsOf(host).toArray()) {
+            var before = ImmutableIntArray.of(fact, environment);
+            var state = crashes.state().cast(space.value(fact));
+            var reply =
+                    StepReply.of(
+                            () -> Mistake.Site.of(crashes.state(), CRASH),
+                            () ->
+                                    Outcome.oneOf(
+                                            crashes.outcomes(state).stream()
+                                                    .map(Outcome::to)
+                                                    .toList()));
+            if (!(reply.outcome().orElse(null) instanceof Outcome.OneOf<?>(var survivors))) {
+                escape(id, slots, before, new Escape(reply.failure(), List.of()));
+                continue;
+            }
+            for (var survivor : survivors) {
+                Object next = survivor.next();
+                if (space.id(host, next) < 0) {
+                    escape(
+                            id,
+                            slots,
+                            before,
+                            new Escape("the next state is " + next, List.of(next)));
+                } else {
+                    var label = new Label(CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
+                    add(label, before, ImmutableIntArray.of(space.id(host, next), down));
+                }
+            }
+        }
+    }
+
+    private void escape(HostId id, ImmutableIntArray slots, ImmutableIntArray before, Escape how) {
+        var label = new Label(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
+        out.accept(new Move(label, before, before, Formula.TRUE, Optional.of(how)));
+    }
+
+    private int id(Environment environment) {
+        return space.id(space.environmentSlot(), environment);
+    }
+
+    private void add(Label label, int before, Environment after) {
+        add(label, ImmutableIntArray.of(before), ImmutableIntArray.of(id(after)));
+    }
+
+    private void add(Label label, ImmutableIntArray before, ImmutableIntArray after) {
+        out.accept(new Move(label, before, after, Formula.TRUE, Optional.empty()));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.ironwright.invariants.induction.solver;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+
+import org.sat4j.core.VecInt;
+import org.sat4j.minisat.SolverFactory;
+import org.sat4j.specs.ContradictionException;
+import org.sat4j.specs.IConstr;
+import org.sat4j.specs.ISolver;
+import org.sat4j.specs.ISolverService;
+import org.sat4j.specs.SearchListenerAdapter;
+
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// An incremental SAT problem. Literals are non-zero integers, as in the DIMACS format.
+final class Clauses {
+    private static final int PAIRWISE = 8;
+
+    private final ISolver solver = SolverFactory.newMiniLearningHeapEZSimp();
+
+    private final int truth;
+
+    Clauses() {
+
+        solver.setSearchListener(
+                new SearchListenerAdapter<ISolverService>() {
+                    private static final long serialVersionUID = 1;
+
+                    @Override
+                    public void conflictFound(IConstr conflict, int level, int trailSize) {
+                        if (HangGuard.isOver()) {
+                            solver.expireTimeout();
+                        }
+                    }
+                });
+        truth = variable();
+        add(truth);
+    }
+
+    int variable() {
+        return solver.nextFreeVarId(true);
+    }
+
+    int variables() {
+        return solver.realNumberOfVariables();
+    }
+
+    int constant(boolean value) {
+        return value ? truth : -truth;
+    }
+
+    void add(int... literals) {
+        try {
+            solver.addClause(new VecInt(literals.clone()));
+        } catch (ContradictionException e) {
+            throw new IllegalStateException("the transition relation is unsatisfiable", e);
+        }
+    }
+
+    /// Requires one of the conclusions if the premise holds.
+    void implies(int premise, IntStream conclusions) {
+        add(IntStream.concat(IntStream.of(-premise), conclusions).toArray());
+    }
+
+    void exactlyOne(int... literals) {
+        atMostOne(literals);
+        add(literals);
+    }
+
+    /// Arranges the literals in a grid, and allows one row and one column. Unlike the solver's own
+    /// cardinality constraints, this explains each propagation by a binary clause.
+    private void atMostOne(int[] literals) {
+        if (literals.length <= PAIRWISE) {
+            for (int i = 0; i < literals.length; i++) {
+                for (int j = 0; j < i; j++) {
+                    add(-literals[i], -literals[j]);
+                }
+            }
+            return;
+        }
+        int width = (int) Math.ceil(Math.sqrt(literals.length));
+        int[] columns = IntStream.generate(this::variable).limit(width).toArray();
+        int[] rows =
+                IntStream.generate(this::variable)
+                        .limit(Math.ceilDiv(literals.length, width))
+                        .toArray();
+        for (int i = 0; i < literals.length; i++) {
+            add(-literals[i], rows[i / width]);
+            add(-literals[i], columns[i % width]);
+        }
+        atMostOne(rows);
+        atMostOne(columns);
+    }
+
+    /// Returns a literal that is equivalent to a disjunction.
+    int or(int... literals) {
+        int[] kept = Arrays.stream(literals).filter(it -> it != -truth).distinct().toArray();
+        if (kept.length < 2) {
+            return kept.length == 0 ? -truth : kept[0];
+        }
+        int gate = variable();
+        implies(gate, Arrays.stream(kept));
+        for (int literal : kept) {
+            add(-literal, gate);
+        }
+        return gate;
+    }
+
+    /// Returns a literal that is equivalent to a conjunction.
+    int and(int... literals) {
+        return -or(Arrays.stream(literals).map(literal -> -literal).toArray());
+    }
+
+    boolean solve(int... assumptions) {
+        HangGuard.look();
+        try {
+            return solver.isSatisfiable(new VecInt(assumptions.clone()));
+        } catch (org.sat4j.specs.TimeoutException e) {
+            HangGuard.look();
+            throw new IllegalStateException("the solver stopped before the time limit", e);
+        }
+    }
+
+    /// Returns the value of a variable in the last solution.
+    boolean value(int variable) {
+        return solver.model(variable);
+    }
+
+    /// Returns the variables of the assumptions that made the last call unsatisfiable.
+    Set<Integer> core() {
+        var core = solver.unsatExplanation();
+        return core == null
+                ? Set.of()
+                : IntStream.range(0, core.size())
+                        .mapToObj(i -> Math.abs(core.get(i)))
+                        .collect(Collectors.toSet());
+    }
+}

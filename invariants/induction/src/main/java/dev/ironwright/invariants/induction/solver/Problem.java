@@ -1,0 +1,200 @@
+package dev.ironwright.invariants.induction.solver;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
+import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.moves.Escape;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// An instance prepared for induction: its domains, transitions and claims, and a solver for them.
+public final class Problem {
+    private static final int LARGEST_DERIVED_DOMAIN = 10_000;
+    private static final int REDUCED_DOMAIN = 3_000;
+    private static final int ESCAPES_PER_ROUND = 200;
+
+    /// Running an action costs about as much as evaluating a claim this many times.
+    private static final int COST_OF_A_STEP = 10;
+
+    private final StateSpace space;
+    private final Moves moves;
+    private final ObservedValues observed;
+    private final Map<String, ClaimEncoder> encoders = new LinkedHashMap<>();
+    private final Map<String, Formula> violations = new HashMap<>();
+    private final Map<String, String> refusals = new LinkedHashMap<>();
+    private final Supplier<StepSolver> solver;
+
+    /// Prepares an instance, restricting only domains with more than `limits.values()` values.
+    ///
+    /// @throws InductionException if the instance is too large
+    public Problem(Instance instance, ObservedValues observed, InductionLimits limits) {
+        this.observed = observed;
+        space = new StateSpace(instance, observed, limits.values());
+        int largest = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
+        if (largest > LARGEST_DERIVED_DOMAIN
+                && limits.values() > LARGEST_DERIVED_DOMAIN
+                && !space.derived().isEmpty()) {
+            throw new InductionException(
+                    "the domains are too large for induction. " + space.advice());
+        }
+        moves = new Moves(space, limits.tuples() / COST_OF_A_STEP);
+        solver = Suppliers.memoize(() -> new StepSolver(space, moves));
+        for (var claim : instance.model().claims()) {
+            if (claim.is(Invariant.class)
+                    || claim.is(Witnessed.class)
+                    || claim.is(Constraint.class)) {
+                try {
+                    encoders.put(claim.name(), new ClaimEncoder(space, claim, limits.tuples()));
+                } catch (InductionException e) {
+                    refusals.put(claim.name(), String.valueOf(e.getMessage()));
+                }
+            }
+        }
+    }
+
+    /// Prepares an instance with the largest domains for which the most claims can be encoded.
+    ///
+    /// @throws InductionException if the instance is too large even for the observed values
+    public static Problem fitting(
+            Instance instance, ObservedValues observed, InductionLimits limits) {
+        Problem best = null;
+        InductionException failure = null;
+        for (int values :
+                new int[] {limits.values(), Math.min(limits.values(), REDUCED_DOMAIN), 0}) {
+            try {
+                var problem = new Problem(instance, observed, limits.withValues(values));
+                if (best == null || problem.refusals.size() < best.refusals.size()) {
+                    best = problem;
+                }
+                // Domains that the model declares in full are restricted only if the steps require
+                // it.
+                if (best.refusals.isEmpty() || best.space.derived().isEmpty()) {
+                    break;
+                }
+            } catch (InductionException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (best == null) {
+            throw Objects.requireNonNull(failure);
+        }
+        return best;
+    }
+
+    public StateSpace space() {
+        return space;
+    }
+
+    public Moves moves() {
+        return moves;
+    }
+
+    public StepSolver solver() {
+        return solver.get();
+    }
+
+    /// Returns the condition that a state violates a claim, or nothing if it is unsupported.
+    public Optional<Formula> violation(String claim) {
+        var encoder = encoders.get(claim);
+        if (encoder != null && !refusals.containsKey(claim)) {
+            try {
+                violations.computeIfAbsent(claim, _ -> encoder.violation());
+            } catch (InductionException e) {
+                refusals.put(claim, String.valueOf(e.getMessage()));
+            }
+        }
+        return Optional.ofNullable(violations.get(claim));
+    }
+
+    /// Returns the reason why a claim has no [#violation].
+    public String refusal(String claim) {
+        return refusals.getOrDefault(claim, "claim " + claim + " does not apply to these bounds");
+    }
+
+    /// Returns the violations of the supported constraints. Ignoring the others only adds states.
+    public List<Formula> constraints() {
+        return space.instance().model().claims().stream()
+                .filter(claim -> claim.is(Constraint.class))
+                .flatMap(claim -> violation(claim.name()).stream())
+                .toList();
+    }
+
+    /// Returns the condition that a packet with a given message class is in flight twice.
+    public Formula secondCopy(Class<?> kind) {
+        var copies = new BitSet();
+        space.packets()
+                .filter(fact -> space.packet(fact).message().getClass() == kind)
+                .forEach(fact -> copies.set(fact + 1));
+        return Formula.any(copies);
+    }
+
+    /// Returns the query for a step of any action that satisfies a goal.
+    public Query step(List<Formula> excluded, Formula goal) {
+        return new Query(excluded, goal, Optional.of(Set.copyOf(Moves.actions(space.instance()))));
+    }
+
+    /// Returns whether larger derived domains would contain the result of an escaping step.
+    public boolean isWidenable(Escape escape) {
+        return !escape.values().isEmpty() && escape.values().stream().allMatch(space::isDeclared);
+    }
+
+    /// Records the values by which steps leave the derived domains under a hypothesis. Problems
+    /// that are prepared afterwards include them.
+    ///
+    /// @return whether there were any
+    public boolean widen(List<Formula> hypothesis) {
+        var excluded = new ArrayList<>(hypothesis);
+        boolean widened = false;
+        for (int i = 0; i < ESCAPES_PER_ROUND; i++) {
+            if (!(solver().solve(step(excluded, Formula.ESCAPES))
+                    instanceof Answer.Found(var found))) {
+                break;
+            }
+            var actions = Set.copyOf(Moves.actions(space.instance()));
+            for (var step : moves.from(found.before(), actions).toList()) {
+                if (step.escape().isPresent()) {
+                    excluded.add(inputs(step));
+                    if (isWidenable(step.escape().get())) {
+                        step.escape().get().values().forEach(observed::widen);
+                        widened = true;
+                    }
+                }
+            }
+        }
+        return widened;
+    }
+
+    private Formula inputs(FactStep step) {
+        var move = step.move().orElseThrow();
+        var all = new ArrayList<>(List.of(move.guard()));
+        if (move.escape().isEmpty()) {
+            all.add(Formula.fact(step.before().nextSetBit(space.first(space.ghostSlot()))));
+        }
+        move.before().forEach(fact -> all.add(Formula.fact(fact)));
+        if (move.label().received() >= 0) {
+            all.add(Formula.fact(move.label().received()));
+        }
+        return Formula.and(all);
+    }
+}

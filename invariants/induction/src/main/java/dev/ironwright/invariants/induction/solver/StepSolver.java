@@ -1,0 +1,157 @@
+package dev.ironwright.invariants.induction.solver;
+
+import com.google.common.primitives.Ints;
+
+import dev.ironwright.invariants.induction.domain.GlobalStates;
+import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.protocols.Packet;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Answers queries about the steps of one instance with a single incremental SAT problem.
+public final class StepSolver {
+    private static final int SPARE_VARIABLES = 6_000;
+
+    private final StateSpace space;
+    private final Moves moves;
+    private Clauses clauses;
+    private StepEncoding encoding;
+    private int variableLimit = -1;
+    private long calls;
+
+    StepSolver(StateSpace space, Moves moves) {
+        this.space = space;
+        this.moves = moves;
+        clauses = new Clauses();
+        encoding = new StepEncoding(space, moves, clauses);
+    }
+
+    public long calls() {
+        return calls;
+    }
+
+    /// Solves a query. A solution is confirmed by evaluating the query on it.
+    public Answer solve(Query query) {
+        if (query.goal().isFalse()) {
+            return new Answer.Impossible(List.of());
+        }
+        discardUnusedClauses();
+        calls++;
+        var assumptions = new LinkedHashSet<Integer>();
+        assumptions.add(query.actions().isPresent() ? -encoding.idle() : encoding.idle());
+        for (var action : Moves.actions(space.instance())) {
+            if (query.actions().filter(allowed -> !allowed.contains(action)).isPresent()) {
+                assumptions.add(-Objects.requireNonNull(encoding.actions().get(action)));
+            }
+        }
+        assumptions.add(encoding.literal(query.goal(), false, true));
+        query.excluded().forEach(formula -> assumptions.add(negation(formula)));
+        if (variableLimit < 0) {
+            variableLimit = clauses.variables() * 3 / 2 + SPARE_VARIABLES;
+        }
+        if (clauses.solve(Ints.toArray(assumptions))) {
+            return new Answer.Found(
+                    evaluate(query, encoding.solution())
+                            .orElseThrow(() ->
+                                    new IllegalStateException(
+                                            "the solver's solution does not satisfy the query")));
+        }
+        var core = clauses.core();
+        return new Answer.Impossible(
+                query.excluded().stream()
+                        .filter(formula -> core.contains(Math.abs(negation(formula))))
+                        .toList());
+    }
+
+    private int negation(Formula formula) {
+        return encoding.literal(formula, false, false);
+    }
+
+    /// The clauses of withdrawn lemmas slow down every call, so the problem is rebuilt at times.
+    private void discardUnusedClauses() {
+        if (variableLimit >= 0 && clauses.variables() > variableLimit) {
+            clauses = new Clauses();
+            encoding = new StepEncoding(space, moves, clauses);
+            variableLimit = -1;
+        }
+    }
+
+    /// Evaluates a query in one state, without the solver.
+    public Optional<FactStep> evaluate(Query query, BitSet state) {
+        return query.actions()
+                .map(actions -> moves.from(state, actions))
+                .orElseGet(() -> Stream.of(FactStep.at(state)))
+                .filter(step -> step.satisfies(query.goal()))
+                .findFirst()
+                .filter(_ -> query.admits(state));
+    }
+
+    /// Returns a minimal subset of `optional` that keeps an unsatisfiable query unsatisfiable.
+    public List<Formula> minimalCore(Query query, List<Formula> optional) {
+        var fixed = query.excluded().stream().filter(it -> !optional.contains(it)).toList();
+        var kept = new ArrayList<>(optional);
+        if (solve(query) instanceof Answer.Impossible(var core)) {
+            kept.retainAll(core);
+        }
+        for (var candidate : List.copyOf(kept).reversed()) {
+            var fewer = kept.stream().filter(it -> !it.equals(candidate));
+            if (kept.contains(candidate)
+                    && solve(query.excluding(Stream.concat(fixed.stream(), fewer).toList()))
+                            instanceof Answer.Impossible(var core)) {
+                kept.retainAll(core);
+            }
+        }
+        return kept;
+    }
+
+    /// Simplifies a solution: removes packets and resets variables to their initial values, as long
+    /// as the same action still satisfies the query.
+    public FactStep simplify(Query query, FactStep found) {
+        var same = found.action().map(action -> query.by(Set.of(action))).orElse(query);
+        var initial = initialFacts();
+        var best = found;
+        BitSet start;
+        do {
+            start = best.before();
+            for (int fact = start.length(); (fact = start.previousSetBit(fact - 1)) >= 0; ) {
+                var simpler = (BitSet) best.before().clone();
+                int slot = space.slotOf(fact);
+                simpler.clear(fact);
+                if (slot >= 0) {
+                    simpler.set(initial.nextSetBit(space.first(slot)));
+                } else if (space.fact(fact) instanceof Packet) {
+                    simpler.clear(fact + 1);
+                }
+                if (!simpler.equals(best.before())) {
+                    best = evaluate(same, simpler).orElse(best);
+                }
+            }
+        } while (!best.before().equals(start));
+        return best;
+    }
+
+    /// Returns the facts that a simplified solution probably depends on: its packets, the variables
+    /// that the step accesses, and those that could not be reset.
+    public BitSet essentialFacts(FactStep simplified) {
+        var facts = (BitSet) simplified.before().clone();
+        var initial = initialFacts();
+        initial.clear(space.first(space.slots()), space.size());
+        facts.andNot(initial);
+        simplified.move().ifPresent(move -> move.before().forEach(facts::set));
+        return facts;
+    }
+
+    private BitSet initialFacts() {
+        return new GlobalStates(space).facts(space.initial().getFirst()).orElseThrow();
+    }
+}

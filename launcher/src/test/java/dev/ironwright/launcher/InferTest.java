@@ -1,0 +1,199 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+
+import dev.ironwright.invariants.internal.induct.InductionCheck;
+import dev.ironwright.protocols.loader.Loader;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Tests `infer` on the built-in protocols, and `induct` on those without domain annotations.
+class InferTest {
+    private static final int MAX_LEMMAS = 25;
+
+    @TempDir private Path folder;
+
+    private static Run run(String command) {
+        return Run.of(
+                Splitter.on(' ').splitToList(command + " --workers 1").toArray(String[]::new));
+    }
+
+    private static void assertInferred(String arguments) {
+        var run = run("infer " + arguments + " --format json");
+        assertEquals(0, run.exit(), run.out() + run.err());
+        var json = run.json();
+        assertTrue(json.get("confirmed").getAsBoolean(), run::out);
+        var lemmas = json.getAsJsonArray("lemmas");
+        assertTrue(!lemmas.isEmpty() && lemmas.size() <= MAX_LEMMAS, run::out);
+        assertFalse(lemmas.toString().contains("new HostId("), run::out);
+        assertFalse(json.getAsJsonArray("validatedAt").isEmpty(), run::out);
+        for (var each : json.getAsJsonArray("validatedAt")) {
+            assertTrue(each.getAsJsonObject().getAsJsonArray("violated").isEmpty(), run::out);
+        }
+    }
+
+    @Test
+    void infersTheLockServer() {
+        assertInferred("lock-server --set clients=2");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "two-phase-commit --property Consistent",
+                "lock --property MutualExclusion",
+                "lock-server",
+                "ring-election --property OneLeader",
+                "raft-election",
+                "paxos-proof --set lastBallot=3 --property Agreement"
+            })
+    void infersTheStandardProtocols(String arguments) {
+        assertInferred(arguments);
+    }
+
+    @Test
+    void printedLemmasCanBePastedIntoTheModel() throws IOException {
+        var source =
+                Loader.load("lock-server").sources().files().stream()
+                        .filter(it -> it.simpleName().equals("LockServer.java"))
+                        .findFirst()
+                        .orElseThrow()
+                        .text();
+        var file =
+                Files.writeString(folder.resolve("LockServer.java"), source.replace("\n", "\r\n"));
+        assertEquals(16, Run.of("induct", file.toString(), "--set", "clients=2").exit());
+        var run = Run.of("infer", file.toString(), "--set", "clients=2");
+        assertTrue(run.verdict().contains("not proved for all sizes"), run::out);
+        var lemmas =
+                run.out()
+                        .substring(
+                                run.out().indexOf("    /// "), run.out().indexOf("Dependencies:"));
+        Files.writeString(file, source.substring(0, source.lastIndexOf('}')) + lemmas + "}\n");
+        var pasted = Run.of("induct", file.toString(), "--set", "clients=4");
+        assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
+    }
+
+    @Test
+    void aViolationIsReportedWithItsTrace() {
+        var run = run("infer lock-server --network unordered-duplicating --format json");
+        assertEquals(16, run.exit(), run.out() + run.err());
+        assertTrue(run.json().getAsJsonArray("lemmas").isEmpty());
+        assertTrue(run.json().getAsJsonObject("execution").getAsJsonArray("states").size() > 2);
+    }
+
+    @Test
+    void withoutTimeTheResultIsUnknown() {
+        assertEquals(78, run("infer lock --max-time 1ms").exit());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Nothing, no such claim", "EpochGrows, only state invariants"})
+    void anUnsuitablePropertyIsRejected(String property, String why) {
+        var run = run("infer lock --property " + property);
+        assertEquals(151, run.exit(), run.out() + run.err());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run::err);
+    }
+
+    /// Returns each seeded bug that violates a state invariant, with the invariant's name.
+    static Stream<Arguments> safetyBugs() throws IOException {
+        var root = Path.of("../samples/src/main/resources/dev/ironwright/samples");
+        var all = new ArrayList<Arguments>();
+        for (var model :
+                List.of(
+                        "lock",
+                        "lock-server",
+                        "two-phase-commit",
+                        "ring-election",
+                        "raft-election",
+                        "paxos",
+                        "paxos-proof",
+                        "peterson",
+                        "leader-vote",
+                        "leader-lease",
+                        "lamport-mutex",
+                        "log-shipping")) {
+            var own = root.resolve(model.replace("-", ""));
+            var candidates = InductionCheck.candidates(Loader.load(model).model());
+            try (var files = Files.isDirectory(own) ? Files.list(own) : Stream.<Path>empty()) {
+                for (var file : files.sorted().toList()) {
+                    var expected =
+                            Pattern.compile("(?m)^expect: violated (\\w+)")
+                                    .matcher(Files.readString(file));
+                    if (expected.find() && candidates.contains(expected.group(1))) {
+                        var bug = file.getFileName().toString().replace(".variant", "");
+                        all.add(Arguments.of(model + ":" + bug, expected.group(1)));
+                    }
+                }
+            }
+        }
+        return all.stream();
+    }
+
+    /// The search for a violation is limited to one state, so that it cannot hide a wrong result.
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("safetyBugs")
+    void noSeededSafetyBugGetsAnInvariant(String bug, String property) {
+        var run =
+                run(
+                        "infer %s --property %s --max-states 1 --max-time 20s --format json"
+                                .formatted(bug, property));
+        assertTrue(Set.of(16, 78).contains(run.exit()), run.out() + run.err());
+        assertTrue(run.json().getAsJsonArray("lemmas").isEmpty(), run::out);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "chain-replication --set writes=2",
+                "die-hard",
+                "lamport-mutex --set processes=2 --set lastTime=3",
+                "leader-lease --set lastTick=3",
+                "leader-vote",
+                "lock",
+                "lock-ring --set locks=1",
+                "lock-server",
+                "log-shipping --set entries=2",
+                "missionaries",
+                "open-addressing --set keys=2",
+                "paxos-proof",
+                "paxos-votes --set acceptors=2 --set maxBallot=1",
+                "peterson",
+                "philosophers --set philosophers=3",
+                "raft-election",
+                "readers-writers --set actors=2",
+                "register-paxos --set servers=2 --set clients=1",
+                "ring-buffer --set writers=1 --set readers=1 --set size=2 --set numbers=2",
+                "ring-election",
+                "single-copy-register",
+                "token-termination",
+                "transaction-commit",
+                "two-phase-commit"
+            })
+    void inductGivesAVerdict(String arguments) {
+        var run = run("induct " + arguments);
+        assertTrue(Set.of(0, 16).contains(run.exit()), run.out() + run.err());
+    }
+}
