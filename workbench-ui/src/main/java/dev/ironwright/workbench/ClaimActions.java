@@ -1,12 +1,16 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.induct.LemmaSource;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.bounds.FormViewModel;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel.Task;
+import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.source.SourceViewModel;
 
@@ -27,6 +31,7 @@ public final class ClaimActions {
     private final FormViewModel form;
     private final Attempt attempt;
     private final BooleanBinding possible;
+    private final BooleanBinding editable;
 
     /// Instantiates a model and runs an action on it, reporting any model error to the user.
     @FunctionalInterface
@@ -48,6 +53,9 @@ public final class ClaimActions {
         this.source = source;
         this.form = form;
         this.attempt = attempt;
+        editable =
+                Bindings.createBooleanBinding(
+                        () -> source.homeProperty().get().isPresent(), source.homeProperty());
         possible =
                 Bindings.createBooleanBinding(
                         () -> unready.get().isEmpty() && !hunting.get() && !claims.working().get(),
@@ -75,6 +83,56 @@ public final class ClaimActions {
     /// Decides whether the chosen invariants are inductive.
     public void decideInduction() {
         saved(this::decide);
+    }
+
+    /// Infers lemmas for the selected properties.
+    public void inferLemmas() {
+        saved(model -> {
+            claims.show(model);
+            attempt.with(
+                    model,
+                    _ -> {
+                        var spec = source.specProperty().get();
+                        var inference = claims.inference();
+                        var command =
+                                form.induction("infer", spec, "--property", inference.chosen());
+                        inference.infer(
+                                new Subject(spec, model, form.whole(model), Plan.DEFAULT, command));
+                    });
+        });
+    }
+
+    /// True if the model is the user's own, so that lemmas can be inserted.
+    public BooleanBinding editable() {
+        return editable;
+    }
+
+    /// Adds the inferred lemmas to the protocol's class, and saves the model.
+    public void insertLemmas() {
+        if (!(claims.inference().stateProperty().get()
+                instanceof InferenceViewModel.State.Done(var subject, var result))) {
+            return;
+        }
+        var place = LemmaSource.of(subject.model()).orElseThrow();
+        var original = place.span().file();
+        var open =
+                source.filesProperty().get().stream()
+                        .filter(file -> file.shortName().equals(original.simpleName()))
+                        .filter(file ->
+                                file.textProperty().get().lines().toList().equals(original.lines()))
+                        .findFirst();
+        if (open.isEmpty()) {
+            claims.inference()
+                    .refuse(
+                            "The source differs from the model that the lemmas are for. Save your"
+                                + " changes, open the model without a variant, and infer the lemmas"
+                                + " again.");
+            return;
+        }
+        var edited = new SourceFile(original.name(), open.get().textProperty().get());
+        var span = new Span(edited, place.span().firstLine(), place.span().lastLine());
+        open.get().textProperty().set(new LemmaSource(span).with(result.lemmas()).text());
+        source.save();
     }
 
     private void check(List<String> names) {
@@ -123,7 +181,8 @@ public final class ClaimActions {
                 _ -> {
                     var spec = source.specProperty().get();
                     var induction = claims.induction();
-                    var command = form.induction(spec, induction.command());
+                    var command =
+                            form.induction("induct", spec, "--invariant", induction.command());
                     induction.decide(
                             new Subject(spec, model, form.whole(model), Plan.DEFAULT, command));
                 });

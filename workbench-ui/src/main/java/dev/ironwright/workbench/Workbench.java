@@ -9,6 +9,7 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.claims.InductionView;
+import dev.ironwright.workbench.claims.InferenceView;
 import dev.ironwright.workbench.cluster.ClusterView;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
@@ -383,11 +384,19 @@ public final class Workbench implements ViewCommands.Panes {
                         model.claims().induction(),
                         model.claiming()::decideInduction,
                         model::openTrace);
+        var claiming = model.claiming();
+        var lemmas =
+                new InferenceView(
+                        model.claims().inference(),
+                        claiming::inferLemmas,
+                        claiming::insertLemmas,
+                        claiming.editable(),
+                        model::openTrace);
         var one = commands.runs().checkOne().button();
         one.setId("check-claim");
         var all = commands.runs().checkAll().button();
         all.setId("check-claims");
-        return new ClaimsPage(model.claims(), model::openTrace, induction, one, all);
+        return new ClaimsPage(model.claims(), model::openTrace, induction, lemmas, one, all);
     }
 
     private ClusterView clusterPage(Appearance appearance) {

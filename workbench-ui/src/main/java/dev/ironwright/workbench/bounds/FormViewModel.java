@@ -160,13 +160,15 @@ public final class FormViewModel {
         return subject.with(CheckpointSettings.in(Path.of(folder), words, subject.plan()));
     }
 
-    /// The command line that asks whether these are inductive.
-    public String induction(String spec, List<String> invariants) {
-        return new CommandLineBuilder("induct")
+    /// Returns an `induct` or `infer` command line.
+    ///
+    /// @param option the option that names each of the claims
+    public String induction(String command, String spec, String option, List<String> claims) {
+        return new CommandLineBuilder(command)
                 .parameter(spec)
                 .classPath(classPath.get())
                 .settings(bounds.wordsProperty().get())
-                .all("--invariant", invariants)
+                .all(option, claims)
                 .options(network(Map.of()))
                 .toString();
     }

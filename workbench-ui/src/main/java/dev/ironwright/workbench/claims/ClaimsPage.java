@@ -30,11 +30,13 @@ public final class ClaimsPage extends StackPane {
 
     /// @param open shows a trace
     /// @param induction what the second tab shows
+    /// @param lemmas the content of the third tab
     /// @param buttons over the list
     public ClaimsPage(
             ClaimsPageViewModel model,
             Consumer<DisplayedTrace> open,
             Node induction,
+            Node lemmas,
             Button... buttons) {
         this.model = model;
         table = new ClaimsTable(model);
@@ -50,7 +52,9 @@ public final class ClaimsPage extends StackPane {
         left.setMinWidth(420);
         var tabs =
                 new TabPane(
-                        new Tab("Why", new WhyView(model, open)), new Tab("Induction", induction));
+                        new Tab("Why", new WhyView(model, open)),
+                        new Tab("Induction", induction),
+                        new Tab("Lemmas", lemmas));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "claim-tabs");
         tabs.setMinWidth(320);

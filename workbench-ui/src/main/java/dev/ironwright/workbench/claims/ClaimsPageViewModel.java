@@ -34,6 +34,7 @@ public final class ClaimsPageViewModel {
     private final Threads threads;
     private final ClaimSearch search;
     private final InductionViewModel induction;
+    private final InferenceViewModel inference;
     private final ReadOnlyObjectWrapper<List<ClaimRow>> rows =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<String>> selected =
@@ -67,6 +68,7 @@ public final class ClaimsPageViewModel {
         job = new BackgroundJob<>(threads);
         search = new ClaimSearch(services.check(), threads);
         induction = new InductionViewModel(threads);
+        inference = new InferenceViewModel(threads);
         doing = Bindings.createStringBinding(this::words, task, search.progressProperty());
         selected.subscribe(_ -> explain());
     }
@@ -105,6 +107,10 @@ public final class ClaimsPageViewModel {
         return induction;
     }
 
+    public InferenceViewModel inference() {
+        return inference;
+    }
+
     private static boolean isWrong(ClaimRow row) {
         return row.finding().outcome().bad();
     }
@@ -129,6 +135,7 @@ public final class ClaimsPageViewModel {
                         .toList());
         selected.set(rows.get().stream().findFirst().map(ClaimRow::name));
         induction.show(model);
+        inference.show(model);
         explain();
     }
 
@@ -146,6 +153,7 @@ public final class ClaimsPageViewModel {
         shown = Optional.empty();
         rows.set(List.of());
         induction.clear();
+        inference.clear();
         selected.set(Optional.empty());
         remark.set("");
     }

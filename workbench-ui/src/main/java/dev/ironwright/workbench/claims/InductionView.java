@@ -71,21 +71,21 @@ public final class InductionView extends ScrollPane {
         setContent(all);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
-        model.conjunctsProperty().subscribe(this::offer);
+        model.conjunctsProperty().subscribe(offered -> offer(choices, offered, "conjunct-"));
         model.stateProperty().subscribe(this::tell);
     }
 
-    private void offer(List<Conjunct> conjuncts) {
-        choices.getChildren().setAll(conjuncts.stream().map(InductionView::box).toList());
+    static void offer(FlowPane choices, List<Conjunct> conjuncts, String idPrefix) {
+        choices.getChildren().setAll(conjuncts.stream().map(it -> box(it, idPrefix)).toList());
         if (conjuncts.isEmpty()) {
             choices.getChildren().add(text("The model has no state invariants.", "quiet"));
         }
     }
 
-    private static CheckBox box(Conjunct conjunct) {
+    private static CheckBox box(Conjunct conjunct, String idPrefix) {
         var box = new CheckBox(conjunct.name());
         box.selectedProperty().bindBidirectional(conjunct.chosen());
-        box.setId("conjunct-" + conjunct.name());
+        box.setId(idPrefix + conjunct.name());
         return box;
     }
 
@@ -168,7 +168,7 @@ public final class InductionView extends ScrollPane {
         reasons.getChildren().setAll(views);
     }
 
-    private static Label text(String text, String styleClass) {
+    static Label text(String text, String styleClass) {
         var label = new Label(text);
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
@@ -73,10 +74,13 @@ public final class InductionViewModel {
     /// Offers the invariants of a model; all of them are chosen.
     void show(Loaded model) {
         clear();
-        conjuncts.set(
-                InductionCheck.candidates(model.model()).stream()
-                        .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
-                        .toList());
+        conjuncts.set(conjuncts(model));
+    }
+
+    static List<Conjunct> conjuncts(Loaded model) {
+        return InductionCheck.candidates(model.model()).stream()
+                .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
+                .toList();
     }
 
     void clear() {
@@ -87,10 +91,11 @@ public final class InductionViewModel {
 
     /// The names that are chosen.
     public List<String> chosen() {
-        return conjuncts.get().stream()
-                .filter(each -> each.chosen().get())
-                .map(Conjunct::name)
-                .toList();
+        return chosen(conjuncts.get());
+    }
+
+    static List<String> chosen(List<Conjunct> all) {
+        return all.stream().filter(each -> each.chosen().get()).map(Conjunct::name).toList();
     }
 
     /// Those to name on the command line; none when all are chosen.
@@ -113,7 +118,7 @@ public final class InductionViewModel {
                 question::run,
                 words -> state.set(new State.Working(words)),
                 report -> state.set(new State.Done(subject, report)),
-                thrown -> state.set(refused(thrown)));
+                thrown -> state.set(new State.Refused(reason(thrown, threads))));
     }
 
     /// Leaves undecided what is not decided yet.
@@ -126,18 +131,20 @@ public final class InductionViewModel {
                 chosen().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
-        var plan = subject.plan();
-        var limited =
-                plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
-                        .withMaxTime(InductionLimits.DEFAULT.time());
-        return new InductionCheck(subject.instance(), there, List.of(), limited);
+        return new InductionCheck(subject.instance(), there, List.of(), limited(subject.plan()));
     }
 
-    private State refused(Throwable thrown) {
+    /// Applies the default limits of `induct` and `infer`.
+    static Plan limited(Plan plan) {
+        return plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
+                .withMaxTime(InductionLimits.DEFAULT.time());
+    }
+
+    /// Returns the message of a failure, and reports it as an internal error if it is one.
+    static String reason(Throwable thrown, Threads threads) {
         if (!(thrown instanceof InductionException || thrown instanceof MistakeException)) {
             threads.failed().accept(thrown);
         }
-        return new State.Refused(
-                Optional.ofNullable(thrown.getMessage()).orElseGet(thrown::toString));
+        return Optional.ofNullable(thrown.getMessage()).orElseGet(thrown::toString);
     }
 }

@@ -7,6 +7,7 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.InductionViewModel;
+import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.ModelState;
@@ -185,6 +186,38 @@ class ClaimsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.F5);
             assertTrue(window.notices().notices().toString().contains("may be unreachable"));
             assertTrue(window.model().run().stateProperty().get() instanceof RunState.Idle);
+        }
+    }
+
+    @Test
+    void inferredLemmasAreShownAndInserted(@TempDir Path folder) throws IOException {
+        var source =
+                Path.of(
+                        "../samples/src/main/java/dev/ironwright/samples/lockserver/LockServer.java");
+        var file = Files.copy(source, folder.resolve("LockServer.java"));
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            open(window, file.toString());
+            set(window, "clients", "2");
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            Fx.run(() -> ((TabPane) window.node(".claim-tabs")).getSelectionModel().select(2));
+            window.click("#infer-lemmas");
+            var inference = window.model().claims().inference();
+            window.await(
+                    inference.stateProperty(), InferenceViewModel.State.Done.class::isInstance);
+            var lemmas = Fx.call(inference::lemmas);
+            assertTrue(lemmas.size() > 1);
+            assertTrue(window.text(".lemma .why-code").contains(lemmas.getFirst().name()));
+            window.picture("41-lemmas");
+            window.click(".lemma .open-trace");
+            assertEquals(
+                    "Arbitrary state",
+                    window.model().trace().stepsProperty().get().getFirst().title());
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            window.click("#insert-lemmas");
+            window.await(
+                    window.model().claims().induction().conjunctsProperty(),
+                    all -> all.size() == lemmas.size() + 1);
+            assertTrue(Files.readString(file).contains("record " + lemmas.getLast().name() + "("));
         }
     }
 

@@ -1,0 +1,136 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.internal.induct.InferenceDocument;
+import dev.ironwright.invariants.internal.induct.InferenceResult;
+import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.workbench.claims.InferenceViewModel.State;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.run.Subject;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableBooleanValue;
+import javafx.scene.control.Button;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TitledPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The Lemmas tab: shows inferred lemmas with their dependencies and counterexamples, and inserts
+/// them into the model.
+public final class InferenceView extends ScrollPane {
+    private final FlowPane choices = new FlowPane(12, 6);
+    private final VBox answer = new VBox(6);
+    private final Consumer<DisplayedTrace> open;
+    private final Button insert;
+    private final ObservableBooleanValue editable;
+
+    /// @param infer starts an inference for the open model
+    /// @param insertLemmas adds the inferred lemmas to the model's source
+    /// @param editable whether the model's source can be changed
+    /// @param open shows a trace
+    public InferenceView(
+            InferenceViewModel model,
+            Runnable infer,
+            Runnable insertLemmas,
+            ObservableBooleanValue editable,
+            Consumer<DisplayedTrace> open) {
+        this.open = open;
+        this.editable = editable;
+        var run =
+                Buttons.labelled(
+                        Feather.PLAY,
+                        "Infer",
+                        "Find lemmas that make the selected invariants inductive",
+                        infer);
+        run.setId("infer-lemmas");
+        run.disableProperty().bind(model.working());
+        var cancel =
+                Buttons.labelled(Feather.SQUARE, "Cancel", "Stop the inference", model::cancel);
+        cancel.setId("cancel-inference");
+        cancel.disableProperty().bind(model.working().not());
+        insert =
+                Buttons.labelled(
+                        Feather.PLUS,
+                        "Insert into the model",
+                        "Add the lemmas to the protocol's class, and save",
+                        insertLemmas);
+        insert.setId("insert-lemmas");
+        insert.disableProperty()
+                .bind(
+                        Bindings.createBooleanBinding(
+                                () -> model.lemmas().isEmpty() || !editable.get(),
+                                model.stateProperty(),
+                                editable));
+        var all =
+                new VBox(
+                        8,
+                        Panes.heading("Which lemmas make these invariants inductive?"),
+                        choices,
+                        new FlowPane(8, 6, run, cancel, insert),
+                        answer);
+        all.getStyleClass().add("why");
+        setContent(all);
+        setFitToWidth(true);
+        getStyleClass().add("why-scroll");
+        model.propertiesProperty()
+                .subscribe(offered -> InductionView.offer(choices, offered, "property-"));
+        model.stateProperty().subscribe(this::show);
+    }
+
+    private void show(State state) {
+        answer.getChildren().clear();
+        switch (state) {
+            case State.Idle _ ->
+                    note(
+                            "Searches for short lemmas that hold in explored states and exclude"
+                                    + " every counterexample to induction. Invariants that are not"
+                                    + " selected are ignored.",
+                            "quiet");
+            case State.Working(var progress) -> note(progress, "quiet");
+            case State.Refused(var why) -> note(why, "why-text");
+            case State.Done(var subject, var result) -> showResult(subject, result);
+        }
+    }
+
+    private void showResult(Subject subject, InferenceResult result) {
+        var document = new InferenceDocument(result);
+        var summary = lines(subject, document.summary());
+        answer.getChildren().add(summary.getFirst());
+        if (!result.lemmas().isEmpty() && !editable.get()) {
+            note(
+                    "To insert the lemmas into a built-in protocol, first save a copy on the Model"
+                            + " page.",
+                    "quiet");
+        }
+        for (var lemma : result.lemmas()) {
+            var details = new VBox(6);
+            details.getChildren().setAll(lines(subject, document.lemma(lemma)));
+            var pane = new TitledPane(lemma.name(), details);
+            pane.setMnemonicParsing(false);
+            pane.setAnimated(false);
+            pane.setMinWidth(0);
+            pane.setExpanded(lemma.equals(result.lemmas().getFirst()));
+            pane.getStyleClass().addAll("lemma", "dense");
+            answer.getChildren().add(pane);
+        }
+        answer.getChildren().addAll(summary.subList(1, summary.size()));
+        note(subject.command(), "why-code");
+    }
+
+    private List<ReportLineView> lines(Subject subject, Document document) {
+        return ReportLine.of(subject, document).stream()
+                .map(line -> new ReportLineView(line, open))
+                .toList();
+    }
+
+    private void note(String text, String styleClass) {
+        answer.getChildren().add(InductionView.text(text, styleClass));
+    }
+}
