@@ -184,6 +184,7 @@ public final class InductionJson {
                 json.add("packet", ItfValues.json(Trees.of(packet)));
                 json.add("any", array(any.stream().sorted().toList(), JsonPrimitive::new));
             }
+            case RelevantPart.Missing(long candidates) -> json.addProperty("missing", candidates);
         }
         return json;
     }

@@ -13,7 +13,15 @@ import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
@@ -159,6 +167,41 @@ class InductionAnswersTest {
         var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostTwo");
         assertEquals(Set.of("AtMostTwo"), report.broken());
         assertInstanceOf(Reach.Unreachable.class, only(report).reach());
+    }
+
+    static final class Unrequested implements Protocol<Unrequested.Bounds> {
+        record Bounds() {}
+
+        record Node() {}
+
+        record Request() implements Message {}
+
+        record Reply() implements Message {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node()));
+        }
+
+        record Send(boolean reply) implements HostAction<Node> {
+            @Override
+            public Outcome<Node> step(Node self, Local at) {
+                return to(self).send(at.self(), reply ? new Reply() : new Request());
+            }
+        }
+
+        record Requested(Packet<Reply> reply, Packets<Request> requests) implements Invariant {
+            @Override
+            public boolean holds() {
+                return !requests.all().isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void anAbsentPacketIsPartOfTheCause() {
+        var found = only(decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
+        assertTrue(found.pattern().contains(new RelevantPart.Missing(1)), found::toString);
     }
 
     @Test

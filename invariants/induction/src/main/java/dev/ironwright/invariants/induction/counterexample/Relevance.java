@@ -48,7 +48,21 @@ public final class Relevance {
         var parts = new ArrayList<RelevantPart>();
         step.before().stream()
                 .forEach(fact -> relevance.part(fact, essential.get(fact)).ifPresent(parts::add));
+        long candidates = relevance.space.packets().filter(relevance::wouldPrevent).count();
+        if (candidates > 0) {
+            parts.add(new RelevantPart.Missing(candidates));
+        }
         return parts;
+    }
+
+    /// Returns true if the invariants allow an additional packet with which the goal is not met.
+    private boolean wouldPrevent(int packet) {
+        HangGuard.look();
+        var variant = (BitSet) state.clone();
+        variant.set(packet);
+        return !state.get(packet)
+                && query.admits(variant)
+                && solver.evaluate(query, variant).isEmpty();
     }
 
     private Optional<RelevantPart> part(int fact, boolean essential) {

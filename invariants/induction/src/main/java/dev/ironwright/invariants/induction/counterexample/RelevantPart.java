@@ -28,4 +28,9 @@ public sealed interface RelevantPart {
             any = Set.copyOf(any);
         }
     }
+
+    /// The absence of the packets that would prevent the counterexample, such as a witness.
+    ///
+    /// @param candidates the number of such packets
+    record Missing(long candidates) implements RelevantPart {}
 }

@@ -234,6 +234,8 @@ public record InductionDocument(InductionReport result) {
                             + forAny(any);
             case RelevantPart.Present(var packet, var any) ->
                     "in the network: " + ValueText.of(packet) + forAny(any);
+            case RelevantPart.Missing(long candidates) ->
+                    "absent: " + count(candidates, "candidate") + " that would satisfy the claim";
         };
     }
 
