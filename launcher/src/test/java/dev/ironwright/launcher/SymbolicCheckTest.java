@@ -112,7 +112,7 @@ class SymbolicCheckTest {
     void aConstraintThatPreventsSaturationIsReported() throws IOException {
         var constraint =
                 "record Near(At<Counter> a, At<Counter> b) implements Constraint { public boolean"
-                    + " holds() { return a.state().n - b.state().n < 3; } }";
+                        + " holds() { return a.state().n - b.state().n < 3; } }";
         var source =
                 COUNTERS.replace(
                         "record Counter(int n) {}", "record Counter(int n) {}\n" + constraint);

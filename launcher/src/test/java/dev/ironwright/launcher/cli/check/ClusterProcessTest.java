@@ -17,7 +17,8 @@ class ClusterProcessTest {
     void theClassPathIsValidOnWindowsAndIncludesTheHadoopConfiguration() throws IOException {
         try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
             var home = windows.getPath("C:\\spark");
-            var spark = new SparkInstallation(home, home.resolve("ironwright/ironwright-cluster.jar"));
+            var spark =
+                    new SparkInstallation(home, home.resolve("ironwright/ironwright-cluster.jar"));
             assertEquals(
                     List.of(
                             "C:\\spark\\ironwright\\ironwright-cluster.jar",

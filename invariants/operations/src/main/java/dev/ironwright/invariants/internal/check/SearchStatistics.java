@@ -75,7 +75,7 @@ public final class SearchStatistics {
         if (isSlowedByConstraint(report)) {
             out.text(
                     "saturation off: A constraint reads several hosts or packets, so the search"
-                        + " went level by level, which is slower.");
+                            + " went level by level, which is slower.");
         }
         var order = report.partialOrder();
         if (!order.equals(PartialOrderUse.NONE)) {
