@@ -38,7 +38,8 @@ public final class Induction {
     ///
     /// When the time is over or the control says stop, this returns what was decided until then.
     ///
-    /// @throws InductionException if the instance is too large, or no claim is supported
+    /// @throws dev.ironwright.invariants.induction.domain.InductionException
+    ///   if the instance is too large, or no claim is supported
     /// @throws dev.ironwright.protocols.model.MistakeException when code of the model does not return
     /// @throws IllegalArgumentException when there is no such claim
     @CheckReturnValue
@@ -59,7 +60,8 @@ public final class Induction {
     /// Searches for lemmas that make the properties inductive, ignoring the model's other claims.
     /// After a timeout or cancellation, returns the best result so far.
     ///
-    /// @throws InductionException if the instance is too large, or a property is unsupported
+    /// @throws dev.ironwright.invariants.induction.domain.InductionException
+    ///   if the instance is too large, or a property is unsupported
     /// @throws dev.ironwright.protocols.model.MistakeException if model code fails
     @CheckReturnValue
     public static InferenceOutcome infer(
