@@ -16,9 +16,7 @@ class ClusterProcessTest {
     @Test
     void theClassPathIsValidOnWindowsAndIncludesTheHadoopConfiguration() throws IOException {
         try (var windows = Jimfs.newFileSystem(Configuration.windows())) {
-            var home = windows.getPath("C:\\spark");
-            var spark =
-                    new SparkInstallation(home, home.resolve("ironwright/ironwright-cluster.jar"));
+            var spark = windows.getPath("C:\\spark");
             assertEquals(
                     List.of(
                             "C:\\spark\\ironwright\\ironwright-cluster.jar",
