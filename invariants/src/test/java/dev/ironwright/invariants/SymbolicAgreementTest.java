@@ -42,10 +42,7 @@ class SymbolicAgreementTest {
     /// The size up to which a random model is searched without a depth limit.
     private static final int FEW = 1_500;
 
-    private static final int MANY = 10_000;
-
-    /// Deeper models are infinite, with channels that grow without bound.
-    private static final int MAX_DEPTH = 60;
+    private static final int MANY = 20_000;
 
     /// The constraints of the random models that read several levels, and so prevent saturation.
     private static final Set<String> GLOBAL_CONSTRAINTS = Set.of("NotCrowded", "Walled");
@@ -62,7 +59,7 @@ class SymbolicAgreementTest {
     @EnumSource
     void searchesByLevelsAgreeOnHundreds(Network network) {
         Agreement.ofEach(
-                LongStream.range(0, 50), network, SymbolicAgreementTest::assertLevelsAgree);
+                LongStream.range(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
     }
 
     private static void assertLevelsAgree(Network network, long seed) {
@@ -86,7 +83,7 @@ class SymbolicAgreementTest {
     @ParameterizedTest
     @EnumSource
     void saturationAgreesOnHundreds(Network network) {
-        assertSaturationAgrees(network, 100, MANY);
+        assertSaturationAgrees(network, 200, MANY);
     }
 
     private static void assertSaturationAgrees(Network network, int seeds, int maxStates) {
@@ -174,11 +171,9 @@ class SymbolicAgreementTest {
 
     /// Returns the report of the symbolic search, or empty if the model has too many states.
     private static Optional<Report> assertAgreement(Instance instance, Plan plan, long maxStates) {
-        var bounded =
-                plan.withMaxStates(maxStates).withMaxDepth(Math.min(plan.maxDepth(), MAX_DEPTH));
-        var expected = Agreement.check(instance, bounded.withWorkers(1));
-        if (expected.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
-                && (limit == Verdict.Limit.STATES || depth < plan.maxDepth())) {
+        var expected = Agreement.check(instance, plan.withWorkers(1).withMaxStates(maxStates));
+        if (expected.verdict() instanceof Verdict.HoldsWithin within
+                && within.limit() == Verdict.Limit.STATES) {
             return Optional.empty();
         }
         var reports = new ArrayList<Report>();
