@@ -70,7 +70,7 @@ public final class SymbolicEngine {
                 && claims.hasOnlyLocalConstraints();
     }
 
-    /// Returns the work so far, in reproducible units of roughly ten nanoseconds.
+    /// Returns the work so far, which unlike time is reproducible.
     public long work() {
         return diagrams.work();
     }
