@@ -44,6 +44,9 @@ class SymbolicAgreementTest {
 
     private static final int MANY = 20_000;
 
+    /// Deeper models are infinite, with channels that grow without bound.
+    private static final int MAX_DEPTH = 60;
+
     /// The constraints of the random models that read several levels, and so prevent saturation.
     private static final Set<String> GLOBAL_CONSTRAINTS = Set.of("NotCrowded", "Walled");
 
@@ -171,9 +174,11 @@ class SymbolicAgreementTest {
 
     /// Returns the report of the symbolic search, or empty if the model has too many states.
     private static Optional<Report> assertAgreement(Instance instance, Plan plan, long maxStates) {
-        var expected = Agreement.check(instance, plan.withWorkers(1).withMaxStates(maxStates));
-        if (expected.verdict() instanceof Verdict.HoldsWithin within
-                && within.limit() == Verdict.Limit.STATES) {
+        var bounded =
+                plan.withMaxStates(maxStates).withMaxDepth(Math.min(plan.maxDepth(), MAX_DEPTH));
+        var expected = Agreement.check(instance, bounded.withWorkers(1));
+        if (expected.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
+                && (limit == Verdict.Limit.STATES || depth < plan.maxDepth())) {
             return Optional.empty();
         }
         var reports = new ArrayList<Report>();
