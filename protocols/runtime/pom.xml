@@ -18,6 +18,8 @@
   <properties>
     <!-- Other modules are tested beside it. -->
     <tests.forks>1</tests.forks>
+    <!-- Only the optimizing compiler has intrinsics for the ciphers of TLS. -->
+    <quick.jvm>-XX:TieredStopAtLevel=4</quick.jvm>
   </properties>
 
   <dependencies>

@@ -136,6 +136,24 @@ final class ClientTest {
     }
 
     @Test
+    void largeRequestsAreRetriedLessOften() {
+        assertEquals(31, retriesInAMinute(10));
+        assertEquals(5, retriesInAMinute(3_000_000));
+    }
+
+    private static int retriesInAMinute(int bytes) {
+        var server = new HostName("replica", 0);
+        var sent = new ArrayList<Host.Sent>();
+        var tracker =
+                new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
+        tracker.ask(new RequestTracker.Question(new byte[bytes], new CompletableFuture<>()), 0);
+        for (int millis = 0; millis < 60_000; millis += 25) {
+            tracker.tick(millis * 1_000_000L);
+        }
+        return sent.size() - 1;
+    }
+
+    @Test
     void aCancelledRequestIsNotResent() {
         var server = new HostName("replica", 0);
         var sent = new ArrayList<Host.Sent>();

@@ -23,6 +23,8 @@ public final class RequestTracker {
     private static final long NANOS_PER_BYTE = 100;
 
     private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
+    private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
+    private static final int MAX_TRANSFER_GROWTH = 64;
 
     private final ClientSession session;
     private final Predicate<Host.Sent> sender;
@@ -31,6 +33,12 @@ public final class RequestTracker {
     private final Set<HostName> contacted = new HashSet<>();
     private @Nullable CompletableFuture<byte[]> answer;
     private long pause;
+
+    /// The time allowed for transferring the request. It grows faster than the pause, because on a
+    /// slow link each retry delays the requests that follow.
+    private long transfer;
+
+    private long maxTransfer;
     private long askedAt;
     private long numberedFrom;
 
@@ -43,7 +51,9 @@ public final class RequestTracker {
     /// Starts a request. Fails it and returns false if the protocol cannot encode it.
     public boolean ask(Question question, long now) {
         answer = question.answer();
-        pause = FIRST_PAUSE_NANOS + question.request().length * NANOS_PER_BYTE;
+        pause = FIRST_PAUSE_NANOS;
+        transfer = question.request().length * NANOS_PER_BYTE;
+        maxTransfer = Math.min(MAX_TRANSFER_GROWTH * transfer, MAX_TRANSFER_NANOS);
         try {
             send(session.ask(question.request()), now);
             return true;
@@ -59,7 +69,8 @@ public final class RequestTracker {
             CompletableFuture<byte[]> answer) {}
 
     private void askAgain(long now) {
-        pause = Math.max(pause, Math.min(2 * pause, LONGEST_PAUSE_NANOS));
+        pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+        transfer = Math.min(4 * transfer, maxTransfer);
         send(session.askAgain(), now);
     }
 
@@ -115,7 +126,7 @@ public final class RequestTracker {
 
     /// Asks again when the answer is late.
     public void tick(long now) {
-        if (isAwaited() && now - askedAt >= pause) {
+        if (isAwaited() && now - askedAt >= pause + transfer) {
             askAgain(now);
         }
     }
