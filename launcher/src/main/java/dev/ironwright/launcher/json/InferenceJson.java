@@ -45,6 +45,7 @@ public final class InferenceJson {
                         "singleCopies",
                         "domains",
                         "inductiveAt",
+                        "notInductiveAt",
                         "learnedFrom",
                         "validatedAt")) {
             json.add(key, new JsonArray());
@@ -98,6 +99,9 @@ public final class InferenceJson {
         json.add("singleCopies", InductionJson.array(found.singleCopies(), JsonPrimitive::new));
         json.add("domains", InductionJson.domains(found.domains()));
         json.add("inductiveAt", InductionJson.array(evidence.inductive(), InferenceJson::bounds));
+        json.add(
+                "notInductiveAt",
+                InductionJson.array(evidence.refuted().stream().toList(), InferenceJson::bounds));
         json.add(
                 "learnedFrom", InductionJson.array(evidence.learned(), InferenceJson::exploration));
         json.add(

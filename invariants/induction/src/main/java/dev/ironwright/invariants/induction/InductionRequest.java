@@ -11,8 +11,18 @@ import java.util.List;
 /// @param properties the names of the claims that the invariants must imply
 /// @param limits the size and time limits
 /// @param plan the options of the search that tests whether counterexamples are reachable
+/// @param dependencies whether to compute which invariants each one needs
 public record InductionRequest(
-        List<String> invariants, List<String> properties, InductionLimits limits, Plan plan) {
+        List<String> invariants,
+        List<String> properties,
+        InductionLimits limits,
+        Plan plan,
+        boolean dependencies) {
+    /// Creates a request for a full report.
+    public InductionRequest(
+            List<String> invariants, List<String> properties, InductionLimits limits, Plan plan) {
+        this(invariants, properties, limits, plan, true);
+    }
 
     public InductionRequest {
         invariants = List.copyOf(invariants);

@@ -80,11 +80,15 @@ final class Obligations {
         // A hard obligation must not use up the time of the easy ones.
         open.removeIf(task -> HangGuard.within(budget.part(request.limits().problem()), task));
         open.forEach(Runnable::run);
+
+        if (request.dependencies()) {
+            listener.on(0, 0, "dependencies between invariants");
+            HangGuard.within(
+                    budget.part(request.limits().problem()), () -> dependencies(hypothesis));
+        }
         if (results.report().isInductive()) {
             refinements(hypothesis, replay);
         }
-        listener.on(0, 0, "dependencies between invariants");
-        HangGuard.within(budget.part(request.limits().problem()), () -> dependencies(hypothesis));
         results.tell(hypothesis.copies(), problem.solver().calls());
         if (!failures.isEmpty()) {
             listener.on(0, 0, "reachable states");
@@ -293,7 +297,7 @@ final class Obligations {
             var core =
                     new HashSet<>(
                             problem.solver()
-                                    .minimalCore(
+                                    .smallCore(
                                             problem.step(hypothesis.excluded(), Formula.next(own)),
                                             others));
             results.needs(

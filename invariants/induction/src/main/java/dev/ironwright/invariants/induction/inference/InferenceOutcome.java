@@ -42,11 +42,13 @@ public sealed interface InferenceOutcome {
     /// @param inductive the instances for which the solver showed inductiveness
     /// @param learned the instances whose states the lemmas were fitted to
     /// @param validated the instances that were explored only afterwards
+    /// @param refuted an instance for which no inductive lemmas were found, although it seems safe
     /// @param minimal whether pruning finished, so that no lemma can be removed
     record Evidence(
             List<Instance> inductive,
             List<Exploration> learned,
             List<Exploration> validated,
+            Optional<Instance> refuted,
             boolean minimal) {}
 
     /// The explored states of one instance.

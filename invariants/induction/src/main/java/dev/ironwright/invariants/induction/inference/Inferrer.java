@@ -1,21 +1,15 @@
 package dev.ironwright.invariants.induction.inference;
 
-import com.google.common.collect.Comparators;
-
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.HangGuard;
-import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
-import dev.ironwright.invariants.induction.domain.FieldDomain;
-import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.lemma.JavaText;
 import dev.ironwright.invariants.induction.lemma.Language;
-import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
@@ -25,13 +19,13 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Runs an inference: searches for a violation, samples several instances, strengthens the
@@ -40,11 +34,8 @@ public final class Inferrer {
     private static final long FIRST_SEARCH_STATES = 100_000;
     private static final int VALIDATION_INSTANCES = 2;
     private static final int TRAINING_STATES = 80_000;
-    private static final int MAX_PROVERS = 12;
+
     private static final int MAX_RETRIES = 2;
-    private static final Duration TIME_FOR_LARGER = Duration.ofSeconds(10);
-    private static final int LARGER_VALUES = 5_000;
-    private static final int LARGER_TUPLES = 10_000_000;
 
     private final Instance instance;
     private final InferenceRequest request;
@@ -54,6 +45,7 @@ public final class Inferrer {
     private final Set<String> taken;
     private final List<Sample> training = new ArrayList<>();
     private final List<InferenceOutcome.Exploration> unsafe = new ArrayList<>();
+    private Optional<Instance> refuted = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
     private volatile Optional<InferenceOutcome.Breach> lastBreach = Optional.empty();
 
@@ -102,18 +94,20 @@ public final class Inferrer {
             }
         }
         boolean gaveUp = false;
-        for (var language : Language.STAGES) {
-            var stage =
-                    "lemmas over up to %d components%s: "
-                            .formatted(
-                                    language.components(),
-                                    language.arithmetic() ? " with arithmetic" : "");
-            var finder = new LemmaFinder(prover.problem().space(), training, java, language);
-            var search = new Strengthening(finder, text -> progress.accept(stage + text));
+        var searches =
+                Language.STAGES.stream()
+                        .<Supplier<Strengthening>>map(
+                                language -> () -> strengthening(prover, language))
+                        .toList();
+        for (int stage = 0; stage < searches.size(); stage++) {
+            var search = searches.get(stage).get();
             prover.forgetProofs();
             var closure = search.run(List.of(prover));
             if (closure.open().isEmpty()) {
-                generalize(search, prover, closure.needed());
+                generalize(
+                        new LargerInstances.Result(
+                                search, List.of(prover), closure.needed(), Optional.empty()),
+                        searches.subList(stage + 1, searches.size()));
                 return;
             }
             var open = closure.open().get();
@@ -125,6 +119,16 @@ public final class Inferrer {
             lastBreach = Optional.of(prover.breach(claim, open.step()));
         }
         fail(reach, gaveUp);
+    }
+
+    private Strengthening strengthening(Prover prover, Language language) {
+        var stage =
+                "lemmas over up to %d components%s: "
+                        .formatted(
+                                language.components(),
+                                language.arithmetic() ? " with arithmetic" : "");
+        var finder = new LemmaFinder(prover.problem().space(), training, java, language);
+        return new Strengthening(finder, text -> progress.accept(stage + text));
     }
 
     private void fail(Reach first, boolean gaveUp) {
@@ -190,10 +194,19 @@ public final class Inferrer {
     }
 
     /// Each phase publishes a valid result, so that the time limit loses only improvements.
-    private void generalize(Strengthening search, Prover base, Set<Lemma> first) {
-        var provers = new ArrayList<>(List.of(base));
-        publish(new Proof(provers, first, java, taken), search, List.of(), false);
-        var lemmas = addLargerInstances(search, provers, first);
+    private void generalize(LargerInstances.Result first, List<Supplier<Strengthening>> richer) {
+        publish(
+                new Proof(first.provers(), first.lemmas(), java, taken),
+                first.search(),
+                List.of(),
+                false);
+        var extended =
+                new LargerInstances(training.subList(1, training.size()), request, first)
+                        .extend(richer, budget);
+        var search = extended.search();
+        var provers = extended.provers();
+        var lemmas = extended.lemmas();
+        refuted = extended.refuted();
         var fresh = new NearbyBounds(instance).validation().iterator();
         for (int attempt = 0; ; attempt++) {
             progress.accept("removing lemmas that are not needed");
@@ -244,54 +257,7 @@ public final class Inferrer {
                 proof.provers().stream().map(it -> it.problem().space().instance()).toList(),
                 search.samples().stream().map(it -> exploration(it, List.of())).toList(),
                 Stream.concat(validated.stream(), unsafe.stream()).toList(),
+                refuted,
                 minimal);
-    }
-
-    /// Extends the lemmas to the larger instances that are cheap enough, and adds their provers.
-    private Set<Lemma> addLargerInstances(
-            Strengthening search, List<Prover> provers, Set<Lemma> first) {
-        var time =
-                Comparators.min(
-                        Comparators.max(TIME_FOR_LARGER, budget.elapsed()),
-                        budget.left().dividedBy(3));
-
-        var best = new ArrayList<>(List.of(first));
-        HangGuard.within(
-                budget.part(time),
-                () -> {
-                    for (var sample : training.subList(1, training.size())) {
-                        var prover =
-                                provers.size() < MAX_PROVERS
-                                        ? proverFor(sample)
-                                        : Optional.<Prover>empty();
-                        if (prover.isPresent()) {
-                            var closure =
-                                    search.run(
-                                            Stream.concat(provers.stream(), prover.stream())
-                                                    .toList());
-                            if (closure.open().isPresent()) {
-                                return;
-                            }
-                            provers.add(prover.get());
-                            best.add(closure.needed());
-                        }
-                    }
-                });
-        return best.getLast();
-    }
-
-    private Optional<Prover> proverFor(Sample sample) {
-        var given = request.limits();
-        var limits =
-                new InductionLimits(LARGER_VALUES, LARGER_TUPLES, given.time(), given.problem());
-        var observed = new ObservedValues(() -> sample);
-        try {
-            var problem = new Problem(sample.instance(), observed, limits);
-            return problem.space().derived().stream().anyMatch(FieldDomain::restricted)
-                    ? Optional.empty()
-                    : Optional.of(new Prover(problem, observed, limits, request.properties()));
-        } catch (InductionException _) {
-            return Optional.empty();
-        }
     }
 }

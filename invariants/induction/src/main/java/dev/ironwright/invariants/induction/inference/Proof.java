@@ -82,7 +82,7 @@ final class Proof {
                         new HashSet<>(
                                 prover.problem()
                                         .solver()
-                                        .minimalCore(prover.query(goal, lemmas), optional));
+                                        .smallCore(prover.query(goal, lemmas), optional));
                 others.stream().filter(it -> core.remove(prover.violation(it))).forEach(all::add);
             }
             needs.put(goal, all);

@@ -62,7 +62,9 @@ final class Pruning {
             var fewer = new LinkedHashSet<>(kept);
             // A lemma that only supported the dropped one, or depended on it, may go as well.
             for (var next = lemma; fewer.remove(next); ) {
-                var closure = Closure.of(provers, fewer);
+                // The smallest instance refutes most attempts, at a fraction of the cost.
+                var closure = Closure.of(provers.subList(0, 1), fewer);
+                closure = closure.open().isEmpty() ? Closure.of(provers, fewer) : closure;
                 if (closure.open().isEmpty()) {
                     kept = closure.needed();
                     break;

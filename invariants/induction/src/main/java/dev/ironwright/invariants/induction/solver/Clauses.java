@@ -4,13 +4,15 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 
 import org.sat4j.core.VecInt;
 import org.sat4j.minisat.SolverFactory;
+import org.sat4j.minisat.core.ICDCL;
+import org.sat4j.minisat.orders.PositiveLiteralSelectionStrategy;
 import org.sat4j.specs.ContradictionException;
 import org.sat4j.specs.IConstr;
-import org.sat4j.specs.ISolver;
 import org.sat4j.specs.ISolverService;
 import org.sat4j.specs.SearchListenerAdapter;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,11 +21,15 @@ import java.util.stream.IntStream;
 final class Clauses {
     private static final int PAIRWISE = 8;
 
-    private final ISolver solver = SolverFactory.newMiniLearningHeapEZSimp();
+    private final ICDCL<?> solver = SolverFactory.newMiniLearningHeapEZSimp();
 
     private final int truth;
 
+    private long conflictsLeft;
+
     Clauses() {
+        // Choosing a value settles a variable of the model, whereas excluding one settles little.
+        solver.getOrder().setPhaseSelectionStrategy(new PositiveLiteralSelectionStrategy());
 
         solver.setSearchListener(
                 new SearchListenerAdapter<ISolverService>() {
@@ -31,7 +37,7 @@ final class Clauses {
 
                     @Override
                     public void conflictFound(IConstr conflict, int level, int trailSize) {
-                        if (HangGuard.isOver()) {
+                        if (--conflictsLeft < 0 || HangGuard.isOver()) {
                             solver.expireTimeout();
                         }
                     }
@@ -114,13 +120,15 @@ final class Clauses {
         return -or(Arrays.stream(literals).map(literal -> -literal).toArray());
     }
 
-    boolean solve(int... assumptions) {
+    /// Returns whether the clauses are satisfiable, or nothing if that takes too many conflicts.
+    Optional<Boolean> solve(int[] assumptions, long maxConflicts) {
         HangGuard.look();
+        conflictsLeft = maxConflicts;
         try {
-            return solver.isSatisfiable(new VecInt(assumptions.clone()));
-        } catch (org.sat4j.specs.TimeoutException e) {
+            return Optional.of(solver.isSatisfiable(new VecInt(assumptions.clone())));
+        } catch (org.sat4j.specs.TimeoutException _) {
             HangGuard.look();
-            throw new IllegalStateException("the solver stopped before the time limit", e);
+            return Optional.empty();
         }
     }
 

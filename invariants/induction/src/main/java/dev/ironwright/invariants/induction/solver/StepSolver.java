@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 public final class StepSolver {
     private static final int SPARE_VARIABLES = 6_000;
 
+    /// The effort to show that a formula is not needed in a core. A proof from fewer formulas can
+    /// take a hundred times as long as the original one.
+    private static final int CONFLICTS_PER_REMOVAL = 1_000;
+
     private final StateSpace space;
     private final Moves moves;
     private Clauses clauses;
@@ -42,8 +46,12 @@ public final class StepSolver {
 
     /// Solves a query. A solution is confirmed by evaluating the query on it.
     public Answer solve(Query query) {
+        return solve(query, Long.MAX_VALUE).orElseThrow();
+    }
+
+    private Optional<Answer> solve(Query query, long maxConflicts) {
         if (query.goal().isFalse()) {
-            return new Answer.Impossible(List.of());
+            return Optional.of(new Answer.Impossible(List.of()));
         }
         discardUnusedClauses();
         calls++;
@@ -59,7 +67,11 @@ public final class StepSolver {
         if (variableLimit < 0) {
             variableLimit = clauses.variables() * 3 / 2 + SPARE_VARIABLES;
         }
-        if (clauses.solve(Ints.toArray(assumptions))) {
+        return clauses.solve(Ints.toArray(assumptions), maxConflicts).map(it -> answer(query, it));
+    }
+
+    private Answer answer(Query query, boolean satisfiable) {
+        if (satisfiable) {
             return new Answer.Found(
                     evaluate(query, encoding.solution())
                             .orElseThrow(() ->
@@ -96,8 +108,9 @@ public final class StepSolver {
                 .filter(_ -> query.admits(state));
     }
 
-    /// Returns a minimal subset of `optional` that keeps an unsatisfiable query unsatisfiable.
-    public List<Formula> minimalCore(Query query, List<Formula> optional) {
+    /// Returns a subset of `optional` that keeps an unsatisfiable query unsatisfiable. It is
+    /// minimal, except for formulas whose removal makes the query much harder.
+    public List<Formula> smallCore(Query query, List<Formula> optional) {
         var fixed = query.excluded().stream().filter(it -> !optional.contains(it)).toList();
         var kept = new ArrayList<>(optional);
         if (solve(query) instanceof Answer.Impossible(var core)) {
@@ -106,7 +119,11 @@ public final class StepSolver {
         for (var candidate : List.copyOf(kept).reversed()) {
             var fewer = kept.stream().filter(it -> !it.equals(candidate));
             if (kept.contains(candidate)
-                    && solve(query.excluding(Stream.concat(fixed.stream(), fewer).toList()))
+                    && solve(
+                                            query.excluding(
+                                                    Stream.concat(fixed.stream(), fewer).toList()),
+                                            CONFLICTS_PER_REMOVAL)
+                                    .orElse(null)
                             instanceof Answer.Impossible(var core)) {
                 kept.retainAll(core);
             }

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.InductionRequest;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
@@ -95,7 +96,13 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
         }
         var names = new ArrayList<>(properties);
         found.lemmas().forEach(lemma -> names.add(lemma.name()));
-        return new InductionCheck(extended, names, List.of(), plan.withMaxTime(left))
-                .run(control, _ -> {});
+        var request =
+                new InductionRequest(
+                        names,
+                        List.of(),
+                        InductionLimits.DEFAULT.withTime(left),
+                        plan.withMaxTime(left),
+                        false);
+        return Induction.decide(extended, request, control, Induction.Listener.SILENT);
     }
 }

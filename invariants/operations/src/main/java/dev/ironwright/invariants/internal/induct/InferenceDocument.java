@@ -151,6 +151,12 @@ public record InferenceDocument(InferenceResult result) {
         out.items(
                 "Inductive at",
                 evidence.inductive().stream().map(InferenceDocument::bounds).toList());
+        evidence.refuted()
+                .ifPresent(it ->
+                        out.warn(
+                                "the lemmas are not inductive at "
+                                        + bounds(it)
+                                        + ", and no others were found for these bounds"));
         out.text(
                 "Learned from %s of %s"
                         .formatted(

@@ -1,0 +1,120 @@
+package dev.ironwright.invariants.induction.inference;
+
+import com.google.common.collect.Comparators;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
+import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.protocols.model.Instance;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Extends lemmas that are inductive for one instance to the larger ones that are cheap to check.
+///
+/// A small instance often has an invariant in a simpler language than the protocol needs in
+/// general. If a larger instance has none in that language, the next language is tried.
+final class LargerInstances {
+    private static final int MAX_PROVERS = 12;
+    private static final Duration MIN_TIME = Duration.ofSeconds(15);
+    private static final int MAX_VALUES = 5_000;
+    private static final int MAX_TUPLES = 10_000_000;
+
+    private final List<Sample> samples;
+    private final InferenceRequest request;
+    private final Map<Sample, Optional<Prover>> prepared = new HashMap<>();
+    private Result best;
+
+    /// Lemmas that are inductive for several instances.
+    ///
+    /// @param search the search that found them
+    /// @param refuted a further instance for which that search failed
+    record Result(
+            Strengthening search,
+            List<Prover> provers,
+            Set<Lemma> lemmas,
+            Optional<Instance> refuted) {}
+
+    /// @param samples the states of the larger instances
+    /// @param first the result for the requested instance
+    LargerInstances(List<Sample> samples, InferenceRequest request, Result first) {
+        this.samples = samples;
+        this.request = request;
+        best = first;
+    }
+
+    /// Returns the lemmas that cover the most instances.
+    ///
+    /// @param richer the searches in the remaining languages
+    Result extend(List<Supplier<Strengthening>> richer, TimeBudget budget) {
+        var time =
+                Comparators.min(
+                        Comparators.max(MIN_TIME, budget.elapsed()), budget.left().dividedBy(3));
+        HangGuard.within(
+                budget.part(time),
+                () -> {
+                    extend(best.search(), best.provers());
+                    for (var search : richer) {
+                        if (best.refuted().isPresent()) {
+                            best.provers().forEach(Prover::forgetProofs);
+                            extend(search.get(), best.provers());
+                        }
+                    }
+                });
+        return best;
+    }
+
+    private void extend(Strengthening search, List<Prover> known) {
+        var provers = new ArrayList<>(known);
+        for (var sample : samples) {
+            var prover =
+                    provers.size() < MAX_PROVERS
+                            ? prepared.computeIfAbsent(sample, this::prepare)
+                            : Optional.<Prover>empty();
+            if (prover.isEmpty() || provers.contains(prover.get())) {
+                continue;
+            }
+            provers.add(prover.get());
+            var closure = search.run(provers);
+            if (closure.open().isPresent()) {
+                // Domains that do not close, or too many lemmas, say nothing about the instance.
+                if (closure.open().get().goal() instanceof Goal.Property && !search.gaveUp()) {
+                    best =
+                            new Result(
+                                    best.search(),
+                                    best.provers(),
+                                    best.lemmas(),
+                                    Optional.of(sample.instance()));
+                }
+                return;
+            }
+            best = new Result(search, List.copyOf(provers), closure.needed(), Optional.empty());
+        }
+    }
+
+    private Optional<Prover> prepare(Sample sample) {
+        var given = request.limits();
+        var limits = new InductionLimits(MAX_VALUES, MAX_TUPLES, given.time(), given.problem());
+        var observed = new ObservedValues(() -> sample);
+        try {
+            var problem = new Problem(sample.instance(), observed, limits);
+            return problem.space().derived().stream().anyMatch(FieldDomain::restricted)
+                    ? Optional.empty()
+                    : Optional.of(new Prover(problem, observed, limits, request.properties()));
+        } catch (InductionException _) {
+            return Optional.empty();
+        }
+    }
+}
