@@ -72,24 +72,43 @@ class InferTest {
         assertInferred(arguments);
     }
 
+    private static String source(String model, String file) {
+        return Loader.load(model).sources().files().stream()
+                .filter(it -> it.simpleName().equals(file))
+                .findFirst()
+                .orElseThrow()
+                .text();
+    }
+
+    private static String withLemmas(String source, Run inferred) {
+        var out = inferred.out();
+        return source.substring(0, source.lastIndexOf('}'))
+                + out.substring(out.indexOf("    /// "), out.indexOf("Dependencies:"))
+                + "}\n";
+    }
+
+    /// Rings of three have an invariant over pairs, but larger rings need the order on the ring.
+    @Tag("long")
+    @Test
+    void theLemmasOfASmallRingAreInductiveForALargerOne() throws IOException {
+        var run = run("infer ring-election --property OneLeader --max-time 2h");
+        var file =
+                Files.writeString(
+                        folder.resolve("RingElection.java"),
+                        withLemmas(source("ring-election", "RingElection.java"), run));
+        var pasted = Run.of("induct", file.toString(), "--set", "ids=30,70,10,50,20,60,40");
+        assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
+    }
+
     @Test
     void printedLemmasCanBePastedIntoTheModel() throws IOException {
-        var source =
-                Loader.load("lock-server").sources().files().stream()
-                        .filter(it -> it.simpleName().equals("LockServer.java"))
-                        .findFirst()
-                        .orElseThrow()
-                        .text();
+        var source = source("lock-server", "LockServer.java");
         var file =
                 Files.writeString(folder.resolve("LockServer.java"), source.replace("\n", "\r\n"));
         assertEquals(16, Run.of("induct", file.toString(), "--set", "clients=2").exit());
         var run = Run.of("infer", file.toString(), "--set", "clients=2");
         assertTrue(run.verdict().contains("not proved for all sizes"), run::out);
-        var lemmas =
-                run.out()
-                        .substring(
-                                run.out().indexOf("    /// "), run.out().indexOf("Dependencies:"));
-        Files.writeString(file, source.substring(0, source.lastIndexOf('}')) + lemmas + "}\n");
+        Files.writeString(file, withLemmas(source, run));
         var pasted = Run.of("induct", file.toString(), "--set", "clients=4");
         assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
     }

@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 /// general. If a larger instance has none in that language, the next language is tried.
 final class LargerInstances {
     private static final int MAX_PROVERS = 12;
-    private static final Duration MIN_TIME = Duration.ofSeconds(15);
+    private static final int SHARE_OF_TIME_LIMIT = 40;
+    private static final int FACTOR_FOR_RICHER = 3;
     private static final int MAX_VALUES = 5_000;
     private static final int MAX_TUPLES = 10_000_000;
 
@@ -60,12 +61,13 @@ final class LargerInstances {
     /// @param richer the searches in the remaining languages
     Result extend(List<Supplier<Strengthening>> richer, TimeBudget budget) {
         var time =
-                Comparators.min(
-                        Comparators.max(MIN_TIME, budget.elapsed()), budget.left().dividedBy(3));
-        HangGuard.within(
-                budget.part(time),
+                Comparators.max(
+                        request.limits().time().dividedBy(SHARE_OF_TIME_LIMIT), budget.elapsed());
+        within(time, budget, () -> extend(best.search(), best.provers()));
+        within(
+                time.multipliedBy(FACTOR_FOR_RICHER),
+                budget,
                 () -> {
-                    extend(best.search(), best.provers());
                     for (var search : richer) {
                         if (best.refuted().isPresent()) {
                             best.provers().forEach(Prover::forgetProofs);
@@ -74,6 +76,10 @@ final class LargerInstances {
                     }
                 });
         return best;
+    }
+
+    private static void within(Duration time, TimeBudget budget, Runnable work) {
+        HangGuard.within(budget.part(Comparators.min(time, budget.left().dividedBy(3))), work);
     }
 
     private void extend(Strengthening search, List<Prover> known) {

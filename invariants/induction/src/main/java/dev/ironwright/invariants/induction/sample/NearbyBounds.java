@@ -24,6 +24,11 @@ import java.util.stream.Stream;
 /// are extended and shuffled. Variations that the model rejects are omitted.
 public record NearbyBounds(Instance base) {
     private static final int SHUFFLES = 36;
+
+    /// The numbers of elements that shuffled lists gain. The short lists come first, because
+    /// induction is checked on the first instances.
+    private static final List<List<Integer>> GROWTH = List.of(List.of(1, 2, 2), List.of(2, 3, 4));
+
     private static final int MAX_RAISED = 5;
 
     /// Returns the instances in which one bound is raised by one.
@@ -36,8 +41,11 @@ public record NearbyBounds(Instance base) {
     /// Returns the instances to learn from, in addition to the base.
     public List<Instance> training() {
         var shuffled =
-                IntStream.rangeClosed(2, SHUFFLES + 1)
-                        .mapToObj(seed -> changed(lists(seed % 3 == 0 ? 1 : 2), seed));
+                IntStream.range(0, SHUFFLES)
+                        .mapToObj(i ->
+                                changed(
+                                        lists(GROWTH.get(i < SHUFFLES / 3 ? 0 : 1).get(i % 3)),
+                                        i + 2));
         return distinct(Stream.concat(larger().stream(), instances(shuffled))).toList();
     }
 
