@@ -75,7 +75,8 @@ public final class InferenceJson {
                         "execution",
                         InductionJson.itf(model, result.instance(), "violated", trace, property));
             }
-            case InferenceOutcome.NoInvariant(var breach, var _) -> {
+            case InferenceOutcome.NoInvariant(var breach, var _, var unsafe) -> {
+                json.add("validatedAt", InductionJson.array(unsafe, InferenceJson::exploration));
                 json.addProperty("why", "no lemma excludes the counterexample to induction");
                 json.add("counterexample", breach(breach));
             }
@@ -136,6 +137,7 @@ public final class InferenceJson {
     private JsonObject breach(InferenceOutcome.Breach breach) {
         var one = new JsonObject();
         one.addProperty("invariant", breach.claim());
+        one.add("lemma", VerdictJson.orNull(breach.lemma()));
         one.addProperty("action", breach.action());
         one.add("explanation", VerdictJson.orNull(breach.escape()));
         one.add(

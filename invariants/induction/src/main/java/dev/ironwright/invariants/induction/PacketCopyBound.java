@@ -29,15 +29,15 @@ public record PacketCopyBound(String message, Most most) {
     public String words() {
         return switch (most) {
             case Most.One _ ->
-                    ("at most one copy of a %s packet is in the network: every step"
+                    ("at most one copy of each %s packet is in the network: every step"
                                     + " preserves this")
                             .formatted(message);
             case Most.OneWhereExplored(long states) ->
-                    ("at most one copy of a %s packet is in the network: assumed,"
+                    ("at most one copy of each %s packet is in the network: assumed,"
                                     + " because it holds in all %,d reachable states")
                             .formatted(message, states);
             case Most.Any(var why) ->
-                    "several copies of a %s packet may be in the network: %s"
+                    "several copies of one %s packet may be in the network: %s"
                             .formatted(message, why);
         };
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param reach whether a reachable state reproduces the failure
 /// @param skeleton Java source for an invariant that excludes the pattern and holds in all
 ///   explored states; empty if none was found
+/// @param searched whether the search for that invariant ran to its end
 public record Counterexample(
         GlobalState before,
         Optional<Trace.Transition> step,
@@ -26,14 +27,19 @@ public record Counterexample(
         Optional<String> explanation,
         List<RelevantPart> pattern,
         Reach reach,
-        String skeleton) {
+        String skeleton,
+        boolean searched) {
 
     public Counterexample {
         pattern = List.copyOf(pattern);
     }
 
-    /// What to do when no record excludes it.
+    /// Returns what to do if there is no suggested invariant.
     public String advice() {
+        if (!searched) {
+            return "The search for a lemma that excludes the counterexample did not finish. Use"
+                    + " infer to find lemmas.";
+        }
         return "No short lemma was found that excludes the counterexample and holds in the explored"
                 + " states. Add an invariant over all packets (Packets), an existential one"
                 + " (Witnessed), or one stating that a packet is not resent while in flight.";
@@ -54,19 +60,22 @@ public record Counterexample(
                 tuple,
                 explanation,
                 List.of(),
-                new Reach.Unknown("reachability has not been checked yet"),
-                "");
+                new Reach.Unknown("the check was interrupted or reached its time limit"),
+                "",
+                false);
     }
 
     public Counterexample withPattern(List<RelevantPart> parts) {
-        return new Counterexample(before, step, tuple, explanation, parts, reach, skeleton);
+        return new Counterexample(
+                before, step, tuple, explanation, parts, reach, skeleton, searched);
     }
 
     public Counterexample withReach(Reach known) {
-        return new Counterexample(before, step, tuple, explanation, pattern, known, skeleton);
+        return new Counterexample(
+                before, step, tuple, explanation, pattern, known, skeleton, searched);
     }
 
     public Counterexample withSkeleton(String lemma) {
-        return new Counterexample(before, step, tuple, explanation, pattern, reach, lemma);
+        return new Counterexample(before, step, tuple, explanation, pattern, reach, lemma, true);
     }
 }

@@ -6,9 +6,9 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.moves.FactStep;
+import dev.ironwright.invariants.induction.moves.Moves;
 import dev.ironwright.invariants.induction.solver.Problem;
 import dev.ironwright.invariants.induction.solver.Query;
-import dev.ironwright.invariants.induction.solver.StepSolver;
 import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
@@ -27,14 +27,16 @@ public final class Relevance {
     private static final int MAX_VARIANTS = 2_000;
 
     private final StateSpace space;
-    private final StepSolver solver;
+    private final Moves moves;
+    private final FactStep step;
     private final Query query;
     private final BitSet state;
     private final Map<Integer, List<Integer>> variants = new LinkedHashMap<>();
 
     private Relevance(Problem problem, Query query, FactStep step) {
         space = problem.space();
-        solver = problem.solver();
+        moves = problem.moves();
+        this.step = step;
         this.query = step.action().map(action -> query.by(Set.of(action))).orElse(query);
         state = step.before();
     }
@@ -60,9 +62,17 @@ public final class Relevance {
         HangGuard.look();
         var variant = (BitSet) state.clone();
         variant.set(packet);
-        return !state.get(packet)
-                && query.admits(variant)
-                && solver.evaluate(query, variant).isEmpty();
+        return !state.get(packet) && prevents(variant);
+    }
+
+    /// Returns true if the invariants allow a state in which the same host cannot meet the goal.
+    private boolean prevents(BitSet variant) {
+        var slots = step.move().map(move -> move.label().slots());
+        return query.admits(variant)
+                && moves.stepsOrState(variant, query.actions())
+                        .noneMatch(it ->
+                                it.move().map(move -> move.label().slots()).equals(slots)
+                                        && it.satisfies(query.goal()));
     }
 
     private Optional<RelevantPart> part(int fact, boolean essential) {
@@ -117,7 +127,7 @@ public final class Relevance {
             var variant = (BitSet) state.clone();
             tried.keySet().forEach(variant::clear);
             chosen.forEach(variant::set);
-            if (query.admits(variant) && solver.evaluate(query, variant).isEmpty()) {
+            if (prevents(variant)) {
                 return false;
             }
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.induction.encoding;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.environment.Environments;
@@ -20,6 +22,7 @@ import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,6 +31,8 @@ import java.util.stream.IntStream;
 /// Maps the components of a claim's record to quantified variables, and instantiates the record
 /// from their values.
 final class ClaimHeader {
+    private static final int MAX_SLOT_CHOICES = 1_000_000;
+
     private final StateSpace space;
     private final ClaimType type;
     private final Constructor<? extends Claim> constructor;
@@ -155,9 +160,40 @@ final class ClaimHeader {
         return groups;
     }
 
-    /// Returns the number of combinations of the axes' values.
+    /// Returns the number of combinations of the axes' values that can occur in one state.
     double tuples() {
-        return axes.stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
+        var sizes = new ArrayList<Multiset<Integer>>();
+        for (var axis : axes) {
+            var bySlot = HashMultiset.<Integer>create();
+            IntStream.range(0, axis.size())
+                    .map(axis::fact)
+                    .forEach(fact -> bySlot.add(fact < 0 ? -1 : space.slotOf(fact)));
+            sizes.add(bySlot);
+        }
+        double choices =
+                sizes.stream().mapToDouble(it -> it.elementSet().size()).reduce(1, (a, b) -> a * b);
+        return choices > MAX_SLOT_CHOICES
+                ? axes.stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b)
+                : tuples(sizes, new BitSet());
+    }
+
+    /// A variable that one axis has bound has only that value on the remaining axes.
+    private static double tuples(List<Multiset<Integer>> sizes, BitSet bound) {
+        if (sizes.isEmpty()) {
+            return 1;
+        }
+        double total = 0;
+        for (var each : sizes.getFirst().entrySet()) {
+            int slot = each.getElement();
+            var next = (BitSet) bound.clone();
+            if (slot >= 0) {
+                next.set(slot);
+            }
+            total +=
+                    (slot >= 0 && bound.get(slot) ? 1 : each.getCount())
+                            * tuples(sizes.subList(1, sizes.size()), next);
+        }
+        return total;
     }
 
     Claim claim(Object[] values) {

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
@@ -40,10 +41,11 @@ public final class RefinementEncoder {
         if (!header.groups().isEmpty()) {
             throw header.unsupported("abstracts from a set of packets", "Verify it with check");
         }
-        if (header.tuples() > MAX_TUPLES) {
+        double tuples = header.axes().stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
+        if (tuples > MAX_TUPLES) {
             throw new InductionException(
                     "refinement %s reads %,.0f combinations of values, but the limit is %,d. %s"
-                            .formatted(type.name(), header.tuples(), MAX_TUPLES, space.advice()));
+                            .formatted(type.name(), tuples, MAX_TUPLES, space.advice()));
         }
         for (var axis : header.axes()) {
             long slots = axis.facts().stream().map(space::slotOf).distinct().count();

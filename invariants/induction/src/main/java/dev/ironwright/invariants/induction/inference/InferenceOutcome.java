@@ -33,9 +33,15 @@ public sealed interface InferenceOutcome {
 
     /// A step from a state that satisfies the invariants to one that does not.
     ///
+    /// @param lemma the meaning of the claim, if it is a lemma that had to be withdrawn
     /// @param escape how the step leaves the domains; then the trace has only the first state
     record Breach(
-            Instance instance, String claim, String action, Trace trace, Optional<String> escape) {}
+            Instance instance,
+            String claim,
+            Optional<String> lemma,
+            String action,
+            Trace trace,
+            Optional<String> escape) {}
 
     /// The instances on which the result rests.
     ///
@@ -64,7 +70,9 @@ public sealed interface InferenceOutcome {
     ///
     /// @param breach the counterexample to induction that no lemma excludes
     /// @param reach the result of the search for a violation
-    record NoInvariant(Breach breach, Reach reach) implements InferenceOutcome {}
+    /// @param unsafe the nearby instances in which a property is violated
+    record NoInvariant(Breach breach, Reach reach, List<Exploration> unsafe)
+            implements InferenceOutcome {}
 
     /// The inference did not finish.
     ///

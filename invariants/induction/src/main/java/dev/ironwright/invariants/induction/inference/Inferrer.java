@@ -11,6 +11,7 @@ import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.lemma.JavaText;
 import dev.ironwright.invariants.induction.lemma.Language;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.induction.lemma.LemmaText;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
 import dev.ironwright.invariants.induction.solver.Problem;
@@ -20,6 +21,7 @@ import dev.ironwright.protocols.model.MistakeException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -115,10 +117,27 @@ public final class Inferrer {
             if (gaveUp) {
                 break;
             }
-            var claim = open.goal() instanceof Goal.Property(var name) ? name : "(types)";
-            lastBreach = Optional.of(prover.breach(claim, open.step()));
+            lastBreach =
+                    Optional.of(
+                            breach(open.goal() instanceof Goal.Types ? open : search.cause(open)));
         }
         fail(reach, gaveUp);
+    }
+
+    private InferenceOutcome.Breach breach(Closure.Open open) {
+        return switch (open.goal()) {
+            case Goal.Property(var name) ->
+                    open.prover().breach(name, Optional.empty(), open.step());
+            case Goal.Types _ -> open.prover().breach("(types)", Optional.empty(), open.step());
+            case Goal.Helper(var lemma) -> {
+                var text = new LemmaText(lemma);
+                yield open.prover()
+                        .breach(
+                                text.name(new HashSet<>(taken)),
+                                Optional.of(text.comment()),
+                                open.step());
+            }
+        };
     }
 
     private Strengthening strengthening(Prover prover, Language language) {
@@ -139,7 +158,8 @@ public final class Inferrer {
                                         "too many lemmas were tried. Add helper methods or"
                                             + " invariants that express the protocol's key ideas",
                                         lastBreach)
-                                : new InferenceOutcome.NoInvariant(lastBreach.orElseThrow(), reach);
+                                : new InferenceOutcome.NoInvariant(
+                                        lastBreach.orElseThrow(), reach, List.copyOf(unsafe));
         outcome = failure.apply(first);
         if (first instanceof Reach.Unknown && request.plan().maxStates() > FIRST_SEARCH_STATES) {
             progress.accept("searching for a violation");

@@ -36,11 +36,7 @@ final class Proof {
             names.put(goal, goal instanceof Goal.Property(var name) ? name : "(types)");
         }
         for (var lemma : lemmas) {
-            names.put(
-                    new Goal.Helper(lemma),
-                    lemma.singleCopyOf()
-                            .map(kind -> "(one copy of " + kind.getSimpleName() + ")")
-                            .orElseGet(() -> new LemmaText(lemma).name(used)));
+            names.put(new Goal.Helper(lemma), new LemmaText(lemma).name(used));
         }
     }
 
@@ -98,7 +94,8 @@ final class Proof {
                 if (each.getValue().contains(new Goal.Helper(lemma))) {
                     var step = prover.counterexample(each.getKey(), others);
                     if (step.isPresent()) {
-                        return Optional.of(prover.breach(name(each.getKey()), step.get()));
+                        return Optional.of(
+                                prover.breach(name(each.getKey()), Optional.empty(), step.get()));
                     }
                 }
             }

@@ -136,10 +136,11 @@ final class Prover {
         return true;
     }
 
-    InferenceOutcome.Breach breach(String claim, FactStep step) {
+    InferenceOutcome.Breach breach(String claim, Optional<String> lemma, FactStep step) {
         return new InferenceOutcome.Breach(
                 instance,
                 claim,
+                lemma,
                 step.action().orElseThrow(),
                 new Replay(problem.space()).trace(step),
                 step.escape().map(Escape::description));

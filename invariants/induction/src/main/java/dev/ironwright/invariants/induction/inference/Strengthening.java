@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.induction.inference;
 
+import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.sample.Sample;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +24,11 @@ final class Strengthening {
     private final LemmaFinder finder;
     private final Consumer<String> progress;
     private final Set<Lemma> lemmas = new LinkedHashSet<>();
+    private final List<Withdrawal> withdrawals = new ArrayList<>();
     private int found;
+
+    /// Lemmas that were withdrawn because no lemma excludes the first state of a step.
+    private record Withdrawal(List<Lemma> lemmas, Closure.Open cause, StateSpace space) {}
 
     Strengthening(LemmaFinder finder, Consumer<String> progress) {
         this.finder = finder;
@@ -51,11 +57,26 @@ final class Strengthening {
             if (lemmas.removeIf(Lemma::failed)) {
                 continue;
             }
-            progress.accept("%d lemmas tried, %d in use".formatted(found, closure.needed().size()));
+            progress.accept("%d tried, %d in use".formatted(found, closure.needed().size()));
             if (closure.open().isEmpty() || gaveUp() || !repair(closure.open().get())) {
                 return closure;
             }
         }
+    }
+
+    /// Traces a failure back to its cause. A lemma may have excluded the failing step's first state,
+    /// until it was withdrawn because of an earlier counterexample.
+    Closure.Open cause(Closure.Open failure) {
+        var space = failure.prover().problem().space();
+        var cause = failure;
+        for (var each : withdrawals.reversed()) {
+            var state = cause.step().before();
+            if (each.space.equals(space)
+                    && each.lemmas.stream().anyMatch(it -> it.violation(space).holds(state))) {
+                cause = each.cause;
+            }
+        }
+        return cause;
     }
 
     private boolean repair(Closure.Open open) {
@@ -76,7 +97,10 @@ final class Strengthening {
         if (open.goal() instanceof Goal.Helper) {
             var after = step.after().orElseThrow();
             finder.assume(space, after);
-            return lemmas.removeIf(each -> each.violation(space).holds(after));
+            var withdrawn =
+                    lemmas.stream().filter(each -> each.violation(space).holds(after)).toList();
+            withdrawals.add(new Withdrawal(withdrawn, open, space));
+            return lemmas.removeAll(withdrawn);
         }
         return escapes && prover.widenings() < MAX_WIDENINGS && prover.widen(lemmas);
     }

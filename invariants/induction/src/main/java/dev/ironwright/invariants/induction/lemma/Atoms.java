@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -141,6 +142,10 @@ final class Atoms {
 
     private void numberConstants(Term term) {
         var values = terms.range(term).stream().map(Atoms::number).sorted().toList();
+        if (term.use() == Term.Use.COUNT) {
+            // "At most one" is preferred to "no majority", but "a majority" to "at least two".
+            add(Form.infix("{0}", ">", "<=", "1", 1, 8), a -> number(a[0]) > 1, term);
+        }
         if (term.use() == Term.Use.PLAIN || arithmetic && term.use() == Term.Use.INDEX) {
             add(Form.infix("{0}", "==", "!=", "0", 4, 2), a -> number(a[0]) == 0, term);
             if (!values.isEmpty() && values.getFirst() < 0) {
@@ -205,6 +210,7 @@ final class Atoms {
         }
         if (one.isNumber()
                 || one.is(Boolean.class)
+                || one.is(Map.Entry.class)
                 || !isSameType(one, other)
                 || !mayMeet(one, other)) {
             return;
@@ -276,7 +282,7 @@ final class Atoms {
                 one,
                 other);
         if (isQuorum(one, other) && other.cost() == 0) {
-            var form = Form.infix("{0}", "is", "is not", "a majority of {1}", 2, 2);
+            var form = Form.infix("{0}", "is", "is not", "a majority of {1}", 3, 2);
             add(
                     form.java("2 * {0} > {1}", "2 * {0} <= {1}"),
                     a -> 2 * number(a[0]) > number(a[1]),
@@ -335,7 +341,10 @@ final class Atoms {
                         .filter(it -> it.is(HostId.class) && roles(it).size() == 1)
                         .filter(it -> roles(it).stream().allMatch(traits::isRing))
                         .toList();
-        var test = "Integer.compareUnsigned({1}.index() - {0}.index(), {2}.index() - {0}.index())";
+        var test =
+                "Integer.compareUnsigned(\n"
+                        + "\t{1}.index() - {0}.index(),\n"
+                        + "\t{2}.index() - {0}.index())";
         var form =
                 Form.infix("{1}", "precedes", "does not precede", "{2} on the ring from {0}", 4, 4)
                         .java(test + " < 0", test + " >= 0");

@@ -51,6 +51,7 @@ public final class Lemma {
     /// Returns a measure of complexity, in which the number of comparisons dominates.
     public int cost() {
         return 20 * signature.sorts().size()
+                + 10 * signature.elementNames().size()
                 + literals.stream().mapToInt(it -> 40 + it.atom.cost(it.value)).sum();
     }
 

@@ -35,6 +35,7 @@ public final class LemmaFinder {
     private final List<Sample> samples;
     private final List<State> assumed = new ArrayList<>();
     private final Map<List<Sort>, Signature> signatures = new HashMap<>();
+    private final Map<Sort, List<Sort>> elementSorts = new HashMap<>();
     private final List<Sort> valueSorts;
 
     private record State(Facts facts, BitSet members) {}
@@ -84,13 +85,7 @@ public final class LemmaFinder {
     /// @param essential the facts of the state that matter
     public Optional<Lemma> excluding(Facts facts, BitSet state, BitSet essential) {
         var members = new ArrayList<Member>();
-        state.stream()
-                .forEach(id ->
-                        members.add(
-                                new Member(
-                                        Sort.of(facts.fact(id)),
-                                        facts.fact(id),
-                                        essential.get(id))));
+        state.stream().forEach(id -> addMembers(facts.fact(id), essential.get(id), members));
         for (var sort : valueSorts) {
             sort.constants(facts.instance()).forEach(it -> members.add(new Member(sort, it, true)));
         }
@@ -112,6 +107,25 @@ public final class LemmaFinder {
         return Optional.empty();
     }
 
+    private void addMembers(Object fact, boolean essential, List<Member> members) {
+        var own = Sort.of(fact);
+        members.add(new Member(own, fact, essential));
+        for (var sort : elementSorts.computeIfAbsent(own, Sort::elementSorts)) {
+            sort.valuesIn(fact)
+                    .distinct()
+                    .sorted(Comparator.comparing(Object::toString))
+                    .forEach(element -> members.add(new Member(sort, element, essential)));
+        }
+    }
+
+    /// An element includes its owner, which therefore needs no component of its own.
+    private static boolean repeatsAnOwner(List<Member> tuple) {
+        return tuple.stream()
+                .anyMatch(one ->
+                        one.value instanceof Contents.Element(var owner, var _)
+                                && tuple.stream().anyMatch(other -> other.value.equals(owner)));
+    }
+
     private static List<List<Member>> tuples(List<Member> members, int size) {
         var all = new ArrayList<List<Member>>();
         if (size <= members.size()) {
@@ -124,6 +138,7 @@ public final class LemmaFinder {
         }
         all.removeIf(tuple ->
                 tuple.getFirst().sort.kind() == Sort.Kind.VALUE
+                        || repeatsAnOwner(tuple)
                         || size > 1 && tuple.getLast().sort.kind() == Sort.Kind.COPY);
         return all;
     }

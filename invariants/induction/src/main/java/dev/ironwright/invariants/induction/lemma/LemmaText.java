@@ -8,10 +8,12 @@ import dev.ironwright.protocols.Invariant;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,17 +25,27 @@ import javax.lang.model.SourceVersion;
 public final class LemmaText {
     private static final int LONG_NAME = 60;
     private static final int LINE = 92;
+
+    /// A comparison that only says which hosts and packets are meant. Names omit it.
+    private static final String SELECTION =
+            "\\w+\\.(id|source|destination) [=!]= \\w+\\.(id|source|destination)";
+
+    private static final String UNDEFINED = " (or undefined)";
     private static final Map<String, String> OPERATORS =
-            Map.of("==", "Is", "!=", "IsNot", "<", "Below", ">=", "AtLeast", "+", "Plus");
+            Map.of(
+                    "==", "Is", "!=", "IsNot", "<", "Below", ">=", "AtLeast", "+", "Plus", ">",
+                    "Above", "<=", "AtMost");
     private static final Set<String> FILLERS = Set.of("a", "the", "of", "size", "message");
 
     private final Signature signature;
+    private final Optional<Class<?>> singleCopy;
 
     /// The literals as premises, followed by the one whose negation is the conclusion.
     private final List<Lemma.Literal> literals;
 
     public LemmaText(Lemma lemma) {
         signature = lemma.signature();
+        singleCopy = lemma.singleCopyOf();
         literals =
                 lemma.literals().stream().sorted(Comparator.comparingInt(LemmaText::rank)).toList();
     }
@@ -57,6 +69,10 @@ public final class LemmaText {
 
     /// Returns the lemma as an English sentence.
     public String comment() {
+        if (singleCopy.isPresent()) {
+            return "No %s packet is in the network twice."
+                    .formatted(singleCopy.get().getSimpleName());
+        }
         var packets = components(Sort.Kind.PACKET);
         if (literals.isEmpty()) {
             return packets.size() == 1
@@ -71,9 +87,22 @@ public final class LemmaText {
                 .forEach(name -> premises.add(name + " is in the network"));
         literals.subList(0, literals.size() - 1).forEach(it -> premises.add(words(it, true)));
         var conclusion = words(literals.getLast(), false);
-        return premises.isEmpty()
-                ? "Always " + conclusion + "."
-                : "If " + String.join(" and ", premises) + ", then " + conclusion + ".";
+        var sentence =
+                premises.isEmpty()
+                        ? conclusion
+                        : "if " + String.join(" and ", premises) + ", then " + conclusion;
+        var ranges = new ArrayList<String>();
+        signature
+                .elementNames()
+                .forEach((i, name) -> ranges.add(name + " in " + collection(i).words()));
+        if (!ranges.isEmpty()) {
+            return "For every " + String.join(" and ", ranges) + ": " + sentence + ".";
+        }
+        return (premises.isEmpty() ? "Always " + sentence : capitalized(sentence)) + ".";
+    }
+
+    private Term.Text collection(int component) {
+        return signature.sorts().get(component).collection(signature.names().get(component));
     }
 
     private static String words(Lemma.Literal literal, boolean satisfied) {
@@ -82,7 +111,7 @@ public final class LemmaText {
         if (literal.atom().test().guards().isEmpty() || value) {
             return text;
         }
-        return text + " (where defined)";
+        return text + UNDEFINED;
     }
 
     private List<String> components(Sort.Kind kind) {
@@ -94,6 +123,9 @@ public final class LemmaText {
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
     public String name(Set<String> taken) {
+        if (singleCopy.isPresent()) {
+            return "(one copy of " + singleCopy.get().getSimpleName() + ")";
+        }
         var packets = components(Sort.Kind.PACKET).stream().map(LemmaText::capitalized).toList();
         String name;
         if (literals.isEmpty()) {
@@ -102,20 +134,19 @@ public final class LemmaText {
                             ? "No" + packets.getFirst()
                             : String.join("Excludes", packets);
         } else {
-            var conclusion = phrase(literals.getLast(), false);
-            var mentioned = List.of(words(literals.getLast(), false).split("\\W+"));
+            var conclusion = words(literals.getLast(), false);
+            var mentioned = List.of(conclusion.split("\\W+"));
             var premise =
                     literals.subList(0, literals.size() - 1).stream()
-                            .filter(it -> rank(it) > 0)
-                            .map(it -> phrase(it, true))
+                            .map(it -> words(it, true))
+                            .filter(it -> !it.matches(SELECTION))
                             .findFirst()
                             .or(() ->
                                     components(Sort.Kind.PACKET).stream()
                                             .filter(it -> !mentioned.contains(it))
-                                            .map(LemmaText::capitalized)
                                             .findFirst());
-            var full = premise.map(it -> it + "Implies").orElse("") + conclusion;
-            name = full.length() <= LONG_NAME ? full : conclusion;
+            var full = phrase(premise.map(it -> it + " implies ").orElse("") + conclusion);
+            name = full.length() <= LONG_NAME ? full : phrase(conclusion);
         }
         var start = SourceVersion.isName(name) ? name : "Lemma" + name;
         var free = start;
@@ -125,20 +156,19 @@ public final class LemmaText {
         return free;
     }
 
-    private String phrase(Lemma.Literal literal, boolean satisfied) {
-        var hosts = components(Sort.Kind.HOST);
-        var variables = components(Sort.Kind.VARIABLES);
-        var words = literal.atom().text(literal.value() == satisfied).words();
+    /// Joins words to a name, which mentions each host and record of variables only once.
+    private String phrase(String sentence) {
+        var owners = new HashSet<>(components(Sort.Kind.HOST));
+        owners.addAll(components(Sort.Kind.VARIABLES));
+        var mentioned = new HashSet<String>();
+        var words = sentence.replace(UNDEFINED, "").replace(".message", "");
         var name = new StringBuilder();
         for (var word :
                 Splitter.onPattern("[^\\p{L}\\p{N}_=!<>+]+").omitEmptyStrings().split(words)) {
-            if (hosts.contains(word)
-                    || variables.contains(word)
-                    || word.matches("(other|third)[A-Z].*")) {
-                name.append(
-                        word.startsWith("other")
-                                ? "Other"
-                                : word.startsWith("third") ? "Third" : "");
+            if (word.matches("(other|third)[A-Z].*") && words.contains(word + ".")) {
+                name.append(capitalized(word.substring(0, "other".length())));
+            } else if (owners.contains(word)) {
+                name.append(mentioned.add(word) ? capitalized(word) : "");
             } else if (!FILLERS.contains(word)
                     || word.equals("size") && !words.contains("majority")) {
                 boolean constant = word.equals(word.toUpperCase(Locale.ROOT));
@@ -158,7 +188,10 @@ public final class LemmaText {
     public String record(String name, JavaText java) {
         var components = new ArrayList<String>();
         for (int i = 0; i < signature.sorts().size(); i++) {
-            components.add(signature.sorts().get(i).declaration(java, signature.names().get(i)));
+            var variable = signature.names().get(i);
+            if (signature.names().indexOf(variable) == i) {
+                components.add(signature.sorts().get(i).declaration(java, variable));
+            }
         }
         if (literals.stream().anyMatch(it -> it.atom().test().readsBounds())) {
             var bounds = Objects.requireNonNull(signature.binding().get(Binding.BOUNDS));
@@ -190,7 +223,21 @@ public final class LemmaText {
                         header,
                         header.length() + implemented.length() < LINE ? " " : "\n        ",
                         implemented,
-                        body());
+                        quantified(body()));
+    }
+
+    /// Wraps a condition in a loop for each element. A tab in it stands for a continued line.
+    private String quantified(String condition) {
+        var loops = new StringBuilder();
+        signature
+                .elementNames()
+                .forEach((i, name) ->
+                        loops.append(
+                                "%s.stream().allMatch(%s ->\n%s"
+                                        .formatted(collection(i).java(), name, " ".repeat(16))));
+        return loops
+                + condition.replace("\t", " ".repeat(24))
+                + ")".repeat(signature.elementNames().size());
     }
 
     /// The lemma holds if one literal fails. Earlier disjuncts guard later ones.

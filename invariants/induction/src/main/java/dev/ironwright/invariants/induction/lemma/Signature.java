@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +25,15 @@ import java.util.stream.IntStream;
 final class Signature {
     private static final int MAX_TUPLES = 60_000;
     private static final int VISITS_PER_TUPLE = 30;
-    private static final List<String> PREFIXES = List.of("other", "third");
+    private static final List<String> PREFIXES =
+            List.of("other", "third", "fourth", "fifth", "sixth");
 
     private final List<Sort> sorts;
     private final List<String> names = new ArrayList<>();
+
+    /// The variable of each component that is an element; then [#names] has that of its owner.
+    private final Map<Integer, String> elementNames = new LinkedHashMap<>();
+
     private final Binding binding = new Binding();
     private final Language language;
     private final List<Atom> atoms;
@@ -39,13 +46,32 @@ final class Signature {
         this.sorts = sorts;
         this.language = language;
         for (var sort : sorts) {
-            var name = sort.name();
-            for (int i = 0; names.contains(name); i++) {
-                name = PREFIXES.get(i) + LemmaText.capitalized(sort.name());
-            }
-            names.add(name);
+            // There is only one record of shared variables, however many components lie in it.
+            int same =
+                    Iterables.indexOf(
+                            sorts.subList(0, names.size()),
+                            it -> it.kind() == Sort.Kind.VARIABLES && it.type() == sort.type());
+            names.add(same < 0 ? unused(sort.name()) : names.get(same));
         }
-        atoms = Atoms.of(new Terms(sorts, names, traits, binding), traits, language);
+        for (int i = 0; i < sorts.size(); i++) {
+            var contents = sorts.get(i).contents();
+            if (contents.isPresent()) {
+                elementNames.put(i, unused(Sort.variable(contents.get().noun())));
+            }
+        }
+        atoms = Atoms.of(new Terms(sorts, names, elementNames, traits, binding), traits, language);
+    }
+
+    private String unused(String wanted) {
+        var name = wanted;
+        for (int i = 0; names.contains(name) || elementNames.containsValue(name); i++) {
+            name = PREFIXES.get(i) + LemmaText.capitalized(wanted);
+        }
+        return name;
+    }
+
+    Map<Integer, String> elementNames() {
+        return elementNames;
     }
 
     List<Sort> sorts() {
@@ -89,15 +115,13 @@ final class Signature {
         observe(facts, ranges(facts, indices(facts), state), new HashSet<>());
     }
 
-    /// Returns, for each component, the index on its axis of each fact, or -1.
+    /// Returns, for each component, the index on its axis at which the values of each fact start.
     private int[][] indices(Facts facts) {
-        var all = new int[sorts.size()][facts.size()];
+        var all = new int[sorts.size()][facts.size() + 1];
         for (int component = 0; component < all.length; component++) {
-            Arrays.fill(all[component], -1);
-            var own = axes(facts).get(component).facts();
-            for (int index = 0; index < own.length(); index++) {
-                all[component][own.get(index)] = index;
-            }
+            int[] starts = all[component];
+            axes(facts).get(component).facts().forEach(fact -> starts[fact + 1]++);
+            Arrays.setAll(starts, i -> i == 0 ? 0 : starts[i - 1] + starts[i]);
         }
         return all;
     }
@@ -110,8 +134,13 @@ final class Signature {
                         sorts.get(i).kind() == Sort.Kind.VALUE
                                 ? IntStream.range(0, axes(facts).get(i).size()).toArray()
                                 : Arrays.stream(state)
-                                        .map(it -> indices[i][it])
-                                        .filter(it -> it >= 0)
+                                        .mapMulti((fact, out) -> {
+                                            for (int index = indices[i][fact];
+                                                    index < indices[i][fact + 1];
+                                                    index++) {
+                                                out.accept(index);
+                                            }
+                                        })
                                         .toArray());
         return all;
     }
@@ -171,6 +200,8 @@ final class Signature {
         var chosen =
                 new Separation(vector, usable, costs)
                         .from(seen, Math.min(limit, language.comparisons()));
+        // That a collection is empty is better said of its owner.
+        chosen = chosen.filter(indices -> !indices.isEmpty() || elementNames.isEmpty());
         if (chosen.isEmpty() && limit >= language.comparisons()) {
             inseparable.add(key);
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import com.google.common.primitives.ImmutableIntArray;
+
 import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.invariants.induction.formula.Facts;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
@@ -9,16 +11,22 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Parameter;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
 /// The type of one component of a lemma.
 ///
 /// @param parameter the action parameter whose domain a [Kind#VALUE] ranges over
-record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
+/// @param contents the collection inside a fact, if the component is one of its elements
+record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter, Optional<Contents> contents) {
+    Sort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
+        this(kind, type, parameter, Optional.empty());
+    }
 
     enum Kind {
         HOST,
@@ -34,7 +42,8 @@ record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
     static final Comparator<Sort> ORDER =
             Comparator.comparing(Sort::kind)
                     .thenComparing(sort -> sort.type.getName())
-                    .thenComparing(Sort::name);
+                    .thenComparing(Sort::name)
+                    .thenComparing(sort -> sort.contents.map(it -> it.text().words()).orElse(""));
 
     static Sort of(Object fact) {
         return switch (fact) {
@@ -47,10 +56,45 @@ record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
         };
     }
 
+    /// Returns the sorts of the elements that facts of this sort contain.
+    List<Sort> elementSorts() {
+        return kind == Kind.COPY
+                ? List.of()
+                : Contents.of(type).stream()
+                        .map(it -> new Sort(kind, type, parameter, Optional.of(it)))
+                        .toList();
+    }
+
+    /// Returns the values that a fact provides for a component of this sort.
+    Stream<Object> valuesIn(Object fact) {
+        var record =
+                switch (fact) {
+                    case At<?> host -> host.state();
+                    case Packet<?> packet -> packet.message();
+                    default -> fact;
+                };
+        return contents.isEmpty()
+                ? Stream.of(fact)
+                : contents.get().in(record).stream().map(it -> new Contents.Element(fact, it));
+    }
+
+    /// Returns the values of a component, in ascending order of their facts.
     Axis axis(Facts facts) {
-        return parameter.isPresent()
-                ? Axis.constants(constants(facts.instance()))
-                : facts.axis(fact -> equals(of(fact)));
+        if (parameter.isPresent()) {
+            return Axis.constants(constants(facts.instance()));
+        }
+        var owner = new Sort(kind, type, parameter);
+        var values = new ArrayList<>();
+        var ids = ImmutableIntArray.builder();
+        for (int id = 0; id < facts.size(); id++) {
+            if (owner.equals(of(facts.fact(id)))) {
+                for (var value : valuesIn(facts.fact(id)).toList()) {
+                    values.add(value);
+                    ids.add(id);
+                }
+            }
+        }
+        return new Axis(values, ids.build());
     }
 
     List<?> constants(Instance instance) {
@@ -59,12 +103,24 @@ record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
 
     /// Returns the name of a variable of this sort.
     String name() {
-        var simple = type.getSimpleName();
-        var name =
-                parameter
-                        .map(Parameter::name)
-                        .orElse(Character.toLowerCase(simple.charAt(0)) + simple.substring(1));
-        return SourceVersion.isName(name) && !name.equals("bounds") ? name : "the" + simple;
+        return parameter
+                .map(Parameter::name)
+                .map(Sort::variable)
+                .orElse(variable(type.getSimpleName()));
+    }
+
+    static String variable(String noun) {
+        var name = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
+        return SourceVersion.isName(name) && !name.equals("bounds")
+                ? name
+                : "the" + LemmaText.capitalized(noun);
+    }
+
+    /// Returns the expression for the collection of a sort of elements.
+    Term.Text collection(String owner) {
+        var path = contents.orElseThrow().text();
+        var record = kind == Kind.HOST ? ".state()" : kind == Kind.PACKET ? ".message()" : "";
+        return new Term.Text(owner + record + path.java(), owner + path.words());
     }
 
     String declaration(JavaText java, String name) {

@@ -81,7 +81,30 @@ final class Term {
     }
 
     static Term variable(Binding binding, int index, Type type, String name) {
-        var term = new Term(type, new Text(name, name), List.of(), _ -> binding.get(index));
+        var term =
+                new Term(
+                        type,
+                        new Text(name, name),
+                        List.of(),
+                        _ ->
+                                binding.get(index) instanceof Contents.Element element
+                                        ? element.owner()
+                                        : binding.get(index));
+        term.variables = 1 << index;
+        return term;
+    }
+
+    /// Returns the variable for a component that is an element of a collection.
+    static Term element(Binding binding, int index, Type type, String name) {
+        var term =
+                new Term(
+                        type,
+                        new Text(name, name),
+                        List.of(),
+                        _ ->
+                                binding.get(index) instanceof Contents.Element element
+                                        ? element.value()
+                                        : null);
         term.variables = 1 << index;
         return term;
     }

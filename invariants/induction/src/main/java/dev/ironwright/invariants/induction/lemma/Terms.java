@@ -49,7 +49,12 @@ final class Terms {
     private final Map<Term, Set<Object>> ranges = new HashMap<>();
     private final Term bounds;
 
-    Terms(List<Sort> sorts, List<String> names, Traits traits, Binding binding) {
+    Terms(
+            List<Sort> sorts,
+            List<String> names,
+            Map<Integer, String> elementNames,
+            Traits traits,
+            Binding binding) {
         this.traits = traits;
         this.binding = binding;
         axes = sorts.stream().map(sort -> sort.axis(traits.domain())).toList();
@@ -58,7 +63,19 @@ final class Terms {
         bounds = Term.variable(binding, Binding.BOUNDS, configured.getClass(), "bounds");
         add(bounds.usedAs(Term.Use.WHOLE), 0);
         for (int i = 0; i < sorts.size(); i++) {
-            addComponent(i, sorts.get(i), names.get(i));
+            if (names.indexOf(names.get(i)) == i) {
+                addComponent(i, sorts.get(i), names.get(i));
+            }
+            var element = elementNames.get(i);
+            if (element != null) {
+                add(
+                        Term.element(
+                                binding,
+                                i,
+                                sorts.get(i).contents().orElseThrow().element(),
+                                element),
+                        1);
+            }
         }
         var paths = List.copyOf(all);
         for (var term : paths) {
@@ -187,9 +204,23 @@ final class Terms {
             return collectionParts(term);
         }
         if (term.is(Map.class)) {
-            var keys = TypeToken.of(term.type()).resolveType(KEY_SET).getType();
+            var keys =
+                    TypeToken.of(term.type()).resolveType(resultOf(Map.class, "keySet")).getType();
             return List.of(
                     term.then(keys, "{0}.keySet()", "{0}.keys", a -> ((Map<?, ?>) a[0]).keySet()));
+        }
+        if (term.is(Map.Entry.class)) {
+            return List.of(
+                    term.then(
+                            term.typeArgument(Map.Entry.class, 0),
+                            "{0}.getKey()",
+                            "{0}.key",
+                            a -> ((Map.Entry<?, ?>) a[0]).getKey()),
+                    term.then(
+                            term.typeArgument(Map.Entry.class, 1),
+                            "{0}.getValue()",
+                            "{0}.value",
+                            a -> ((Map.Entry<?, ?>) a[0]).getValue()));
         }
         if (term.boxedType().isRecord()) {
             return isLibrary(term.boxedType()) ? List.of() : recordParts(term);
@@ -199,12 +230,13 @@ final class Terms {
                 : List.of();
     }
 
-    private static final Type KEY_SET =
-            Arrays.stream(Map.class.getMethods())
-                    .filter(method -> method.getName().equals("keySet"))
-                    .findFirst()
-                    .orElseThrow()
-                    .getGenericReturnType();
+    static Type resultOf(Class<?> owner, String name) {
+        return Arrays.stream(owner.getMethods())
+                .filter(method -> method.getName().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .getGenericReturnType();
+    }
 
     boolean isSymmetric(Term host) {
         return range(host).stream().anyMatch(id -> traits.isSymmetric(((HostId) id).role()));

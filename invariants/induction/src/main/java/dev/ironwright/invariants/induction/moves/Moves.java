@@ -169,6 +169,12 @@ public final class Moves {
                 .sum();
     }
 
+    /// Returns the steps of some actions from a state, or without actions the state itself.
+    public Stream<FactStep> stepsOrState(BitSet state, Optional<Set<String>> actions) {
+        return actions.map(some -> from(state, some))
+                .orElseGet(() -> Stream.of(FactStep.at(state)));
+    }
+
     /// Returns the steps that some actions can take from a state.
     public Stream<FactStep> from(BitSet state, Set<String> actions) {
         return state.stream()

@@ -100,9 +100,7 @@ public final class StepSolver {
 
     /// Evaluates a query in one state, without the solver.
     public Optional<FactStep> evaluate(Query query, BitSet state) {
-        return query.actions()
-                .map(actions -> moves.from(state, actions))
-                .orElseGet(() -> Stream.of(FactStep.at(state)))
+        return moves.stepsOrState(state, query.actions())
                 .filter(step -> step.satisfies(query.goal()))
                 .findFirst()
                 .filter(_ -> query.admits(state));

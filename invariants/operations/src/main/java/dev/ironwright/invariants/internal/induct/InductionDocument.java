@@ -156,7 +156,11 @@ public record InductionDocument(InductionReport result) {
         refinements(result, out);
         dependencies(result.needs(), out);
         result.undecided()
-                .forEach((why, what) -> out.warn(why + ". Undecided: " + String.join("; ", what)));
+                .forEach((why, what) ->
+                        out.warn(
+                                why.replaceFirst("\\.$", "")
+                                        + ". Undecided: "
+                                        + String.join("; ", what)));
         for (var each : result.initiation()) {
             each.failure()
                     .ifPresent(failure ->
@@ -198,7 +202,9 @@ public record InductionDocument(InductionReport result) {
                 .ifPresent(it ->
                         out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(it, instance)));
         found.explanation().ifPresent(out::text);
-        out.text("Relevant parts of the state:");
+        if (!found.pattern().isEmpty()) {
+            out.text("Relevant parts of the state:");
+        }
         found.pattern().forEach(part -> out.detail(relevant(part)));
         switch (found.reach()) {
             case Reach.Reachable(var trace) -> {

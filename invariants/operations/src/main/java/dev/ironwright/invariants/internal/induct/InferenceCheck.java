@@ -75,7 +75,8 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
     private InductionReport confirm(
             InferenceOutcome.Inductive found, Duration left, Control control) {
         if (!left.isPositive() || control.stopped()) {
-            throw new InductionException("there was no time left");
+            throw new InductionException(
+                    control.stopped() ? "the check was interrupted" : "there was no time left");
         }
         var extended = instance;
         if (!found.lemmas().isEmpty()) {

@@ -16,10 +16,15 @@ import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Builds the report of an inference: the lemmas, their dependencies, and what was shown.
 public record InferenceDocument(InferenceResult result) {
+
+    private static final int LISTED = 5;
 
     public Document full() {
         var out = new DocumentBuilder();
@@ -72,13 +77,19 @@ public record InferenceDocument(InferenceResult result) {
                                         ": %s is false in a reachable state, so no lemma can help; %s"
                                                 .formatted(violated.property(), time));
                             }
-                            case InferenceOutcome.NoInvariant(var breach, var reach) -> {
+                            case InferenceOutcome.NoInvariant(
+                                            var breach,
+                                            var reach,
+                                            var unsafe) -> {
                                 breach("No lemma excludes the state from which ", breach, out);
                                 advice(reach, out);
+                                unsafe.stream()
+                                        .limit(LISTED)
+                                        .forEach(each -> exploration(each, out));
                                 yield Sentence.bad(
                                         "not inductive",
-                                        ": no lemmas of the supported form were found for %s; %s"
-                                                .formatted(subject, time));
+                                        ": no lemmas of the supported form were found for %s%s; %s"
+                                                .formatted(subject, elsewhere(unsafe), time));
                             }
                             case InferenceOutcome.Unknown(var why, var breach) -> {
                                 breach.ifPresent(it ->
@@ -91,6 +102,15 @@ public record InferenceDocument(InferenceResult result) {
                                         "unknown", ": no inductive invariant was found; " + time);
                             }
                         }));
+    }
+
+    /// Returns a remark for the verdict if a property is violated at other bounds.
+    private String elsewhere(List<InferenceOutcome.Exploration> explored) {
+        return explored.stream()
+                .filter(it -> !Collections.disjoint(it.violated(), result.properties()))
+                .findFirst()
+                .map(it -> " (but violated at " + bounds(it.instance()) + ")")
+                .orElse("");
     }
 
     private void violation(InferenceOutcome.Violated violated, DocumentBuilder out) {
@@ -121,6 +141,9 @@ public record InferenceDocument(InferenceResult result) {
                                 "not-inductive",
                                 title,
                                 breach.escape().orElse(""))));
+        breach.lemma()
+                .ifPresent(text ->
+                        out.text("%s was tried as a lemma: %s".formatted(breach.claim(), text)));
         breach.escape().ifPresent(how -> out.text("The step leaves the domains: " + how + "."));
     }
 
@@ -134,10 +157,11 @@ public record InferenceDocument(InferenceResult result) {
             case Reach.Reachable _ -> {}
         }
         out.text(
-                "A lemma compares up to three hosts, packets or variables. It cannot require that a"
-                        + " packet exists, count hosts or packets, or depend on their order. Add a"
-                        + " helper method for a missing term, or write an invariant that excludes"
-                        + " this state and name it with --property.");
+                "A lemma compares up to three hosts, packets, variables or elements of their"
+                    + " collections. It cannot require that a packet exists, count hosts or"
+                    + " packets, or depend on their order. Add a helper method for a missing term,"
+                    + " or write an invariant that excludes this state and name it with"
+                    + " --property.");
     }
 
     private static String bounds(Instance instance) {
@@ -148,9 +172,16 @@ public record InferenceDocument(InferenceResult result) {
     private Sentence inductive(InferenceOutcome.Inductive found, DocumentBuilder out) {
         var evidence = found.evidence();
         out.heading("Evidence");
-        out.items(
-                "Inductive at",
-                evidence.inductive().stream().map(InferenceDocument::bounds).toList());
+        var all = evidence.inductive();
+        var listed =
+                all.stream()
+                        .limit(LISTED)
+                        .map(InferenceDocument::bounds)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        if (all.size() > LISTED) {
+            listed.add(Words.count(all.size() - LISTED, "more instance"));
+        }
+        out.items("Inductive at", listed);
         evidence.refuted()
                 .ifPresent(it ->
                         out.warn(
@@ -191,11 +222,12 @@ public record InferenceDocument(InferenceResult result) {
         }
         return Sentence.good(
                 "inductive",
-                " within the bounds%s, not proved for all sizes: %s with %s, %s"
+                " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
                         .formatted(
                                 InductionDocument.qualifier(found.domains()),
                                 Words.list(result.properties()),
                                 Words.count(found.lemmas().size(), "lemma"),
+                                elsewhere(evidence.validated()),
                                 Words.duration(result.elapsed())));
     }
 
@@ -209,7 +241,7 @@ public record InferenceDocument(InferenceResult result) {
                                     bounds(each.instance())));
         } else {
             out.warn(
-                    "a reachable state at %s violates %s"
+                    "a reachable state at %s violates %s. Run check with these bounds to see a trace"
                             .formatted(bounds(each.instance()), Words.list(each.violated())));
         }
     }

@@ -30,7 +30,8 @@ public record InferenceResult(
     public Set<String> broken() {
         return switch (outcome) {
             case InferenceOutcome.Violated violated -> Set.of(violated.property());
-            case InferenceOutcome.NoInvariant(var breach, var _) -> Set.of(breach.claim());
+            case InferenceOutcome.NoInvariant(var breach, var _, var _) ->
+                    breach.lemma().isPresent() ? Set.copyOf(properties) : Set.of(breach.claim());
             case InferenceOutcome.Inductive _, InferenceOutcome.Unknown _ -> Set.of();
         };
     }

@@ -21,6 +21,7 @@ public record DocumentText(AnsiStyle style) {
 
     private static final String INDENT = "  ";
     private static final int WIDEST_COLUMN = 40;
+    private static final int WIDEST_NAME = 62;
 
     /// Returns the body, the warnings and the conclusion, in that order.
     public List<String> lines(Document document) {
@@ -81,8 +82,8 @@ public record DocumentText(AnsiStyle style) {
             var cells = row.stream().map(it -> style.coloured(it.mood(), it.text())).toList();
             var head = new StringBuilder(INDENT);
             for (int i = 0; i < widths.length; i++) {
-                head.append(LineWrapper.padded(cells.get(i), Math.min(WIDEST_COLUMN, widths[i])))
-                        .append(INDENT);
+                int width = Math.min(i == 0 ? WIDEST_NAME : WIDEST_COLUMN, widths[i]);
+                head.append(LineWrapper.padded(cells.get(i), width)).append(INDENT);
             }
             boolean room = LineWrapper.visible(head) < LineWrapper.WIDTH - WIDEST_COLUMN / 2;
             lines.addAll(
