@@ -249,7 +249,7 @@ class InductTest {
         var skeleton =
                 broken(first).getAsJsonObject("counterexample").get("skeleton").getAsString();
         assertTrue(
-                skeleton.contains("record PassImpliesNotHas(At<Host> host, Packet<Pass> pass)"),
+                skeleton.contains("record PassImpliesNotHostHas(At<Host> host, Packet<Pass> pass)"),
                 skeleton);
         Files.writeString(file, TOKEN.replace("record Stop()", skeleton + "\nrecord Stop()"));
         var check = Run.of("check", file.toString(), "--workers", "1");

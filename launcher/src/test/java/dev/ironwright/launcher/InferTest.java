@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import com.google.common.io.Resources;
 
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.protocols.loader.Loader;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +113,88 @@ class InferTest {
         Files.writeString(file, withLemmas(source, run));
         var pasted = Run.of("induct", file.toString(), "--set", "clients=4");
         assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
+    }
+
+    private Path copy(String model, String from, String to) throws IOException {
+        var text =
+                Resources.toString(
+                        Resources.getResource(InferTest.class, model + ".java.txt"),
+                        StandardCharsets.UTF_8);
+        assertTrue(text.contains(from), from);
+        return Files.writeString(folder.resolve(model + ".java"), text.replace(from, to));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Collected, server.state().pending()", "SharedMessages, world.notes()"})
+    void lemmasQuantifyOverTheElementsOfCollections(String model, String collection)
+            throws IOException {
+        var run = Run.of("infer", copy(model, "", "").toString(), "--format", "json");
+        assertTrue(run.json().get("confirmed").getAsBoolean(), run::out);
+        assertTrue(run.out().contains(collection + ".stream().allMatch("), run::out);
+    }
+
+    @Test
+    void aViolationAtLargerBoundsIsPartOfTheVerdict() throws IOException {
+        var file =
+                copy("SharedMessages", "new Receipt(round)", "new Receipt(round == 4 ? 5 : round)");
+        var run = Run.of("infer", file.toString());
+        assertEquals(0, run.exit(), run.out() + run.err());
+        assertTrue(
+                run.out().replaceAll("\\s+", " ").contains("(but violated at rounds=4)"), run::out);
+    }
+
+    /// No lemma can say that a `Ping` exists, so the lemma against alarms is withdrawn.
+    @Test
+    void aFailureIsTracedToTheLemmaThatCouldNotBePreserved() throws IOException {
+        var file =
+                Files.writeString(
+                        folder.resolve("Counted.java"),
+                        """
+                        import dev.ironwright.protocols.*;
+
+                        public class Counted implements Protocol<Counted.Bounds> {
+                            record Bounds() {}
+                            record Node(boolean ready, boolean failed) {}
+                            record Ping() implements Message {}
+                            record Alarm() implements Message {}
+                            public Setup setup(Bounds bounds) {
+                                return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(false, false)));
+                            }
+                            record Start() implements HostAction<Node> {
+                                public Outcome<Node> step(Node self, Local at) {
+                                    return to(new Node(true, self.failed)).send(at.self(), new Ping());
+                                }
+                            }
+                            record Watch() implements ReadInbox<Node, Ping> {
+                                public Outcome<Node> step(Node self, Inbox<Ping> in, Local at) {
+                                    if (!self.ready || !in.isEmpty()) return skip("is content");
+                                    return to(self).send(at.self(), new Alarm());
+                                }
+                            }
+                            record Fail() implements Receive<Node, Alarm> {
+                                public Outcome<Node> step(Node self, Packet<Alarm> in, Local at) {
+                                    return to(new Node(self.ready, true));
+                                }
+                            }
+                            record NeverFails(At<Node> node) implements Invariant {
+                                public boolean holds() {
+                                    return !node.state().failed();
+                                }
+                            }
+                        }
+                        """);
+        var run =
+                Run.of(
+                        "infer",
+                        file.toString(),
+                        "--format",
+                        "json",
+                        "--expect",
+                        "not-inductive:NeverFails");
+        assertEquals(0, run.exit(), run.out() + run.err());
+        var cause = run.json().getAsJsonObject("counterexample");
+        assertEquals("Watch", cause.get("action").getAsString());
+        assertEquals("No alarm is in the network.", cause.get("lemma").getAsString());
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.moves.Moves;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.invariants.induction.solver.Answer;
 import dev.ironwright.invariants.induction.solver.Problem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.At;
@@ -43,6 +44,7 @@ final class Diagnosis {
     private static final Duration TIME_FOR_SUGGESTIONS = Duration.ofSeconds(10);
 
     private static final int TRAINING_INSTANCES = 12;
+    private static final int MAX_CANDIDATES = 4;
 
     private final Problem problem;
     private final Reachability reachability;
@@ -99,7 +101,7 @@ final class Diagnosis {
                                 out.accept(
                                         failure.ask,
                                         new InductionAnswer.Broken(
-                                                example.withSkeleton(suggestion(failure.step))))));
+                                                example.withSkeleton(suggestion(failure))))));
     }
 
     private Counterexample classified(Failure failure) {
@@ -159,18 +161,44 @@ final class Diagnosis {
                 .withPattern(pattern);
     }
 
-    private String suggestion(FactStep step) {
+    private String suggestion(Failure failure) {
+        var step = failure.step;
         var space = problem.space();
         for (var known : suggested.entrySet()) {
             if (known.getKey().violation(space).holds(step.before())) {
                 return known.getValue();
             }
         }
-        return finder.get()
-                .excluding(space, step.before(), problem.solver().essentialFacts(step))
-                .filter(lemma -> lemma.singleCopyOf().isEmpty())
+        return lemma(step)
+                .map(first -> sufficient(failure, first).orElse(first))
                 .map(lemma -> suggested.computeIfAbsent(lemma, this::text))
                 .orElse("");
+    }
+
+    private Optional<Lemma> lemma(FactStep step) {
+        return finder.get()
+                .excluding(problem.space(), step.before(), problem.solver().essentialFacts(step))
+                .filter(lemma -> lemma.singleCopyOf().isEmpty());
+    }
+
+    /// Looks for a lemma that excludes all counterexamples to an obligation. The shortest lemma for
+    /// one of them may be about a field that does not matter.
+    private Optional<Lemma> sufficient(Failure failure, Lemma first) {
+        var solver = problem.solver();
+        var candidate = Optional.of(first);
+        var remaining = failure.query;
+        for (int i = 0; i < MAX_CANDIDATES && candidate.isPresent(); i++) {
+            var violation = candidate.get().violation(problem.space());
+            if (solver.solve(failure.query.alsoExcluding(violation)) instanceof Answer.Impossible) {
+                return candidate;
+            }
+            remaining = remaining.alsoExcluding(violation);
+            candidate =
+                    solver.solve(remaining) instanceof Answer.Found(var other)
+                            ? lemma(solver.simplify(remaining, other))
+                            : Optional.empty();
+        }
+        return Optional.empty();
     }
 
     private String text(Lemma lemma) {

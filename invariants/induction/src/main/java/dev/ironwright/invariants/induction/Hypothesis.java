@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.domain.GlobalStates;
+import dev.ironwright.invariants.induction.formula.Facts;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.solver.Answer;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The induction hypothesis for one problem: the invariants, the constraints, and what is known
 /// about duplicate packets.
@@ -107,6 +110,28 @@ final class Hypothesis {
                 return Optional.of(simple);
             }
         }
+    }
+
+    /// Returns a solution with the same action in which each host state and packet also occurs in
+    /// explored states, if there is one. It shows what is wrong with their combination.
+    FactStep plausible(Formula goal, FactStep found, Facts explored) {
+        var seen =
+                IntStream.range(0, explored.size())
+                        .mapToObj(explored::fact)
+                        .collect(Collectors.toSet());
+        var unseen = new BitSet();
+        IntStream.range(0, problem.space().size())
+                .filter(id -> !seen.contains(problem.space().fact(id)))
+                .forEach(unseen::set);
+        if (!unseen.intersects(found.before())) {
+            return found;
+        }
+        var query =
+                new Query(excluded(), goal, found.action().map(Set::of))
+                        .alsoExcluding(Formula.any(unseen));
+        return problem.solver().solve(query) instanceof Answer.Found(var other)
+                ? problem.solver().simplify(query, other)
+                : found;
     }
 
     /// Searches the reachable states for the second copies that a counterexample needs.

@@ -249,7 +249,10 @@ final class Obligations {
             return new InductionAnswer.Holds();
         }
         var problem = hypothesis.problem();
-        var step = found.get();
+        var step =
+                found.get().escape().isPresent()
+                        ? found.get()
+                        : hypothesis.plausible(goal, found.get(), sample.get());
         if (step.escape().filter(problem::isWidenable).isPresent()) {
             return new InductionAnswer.Unknown(
                     ("the derived domains are not closed: after %s, %s. Add an invariant or a"

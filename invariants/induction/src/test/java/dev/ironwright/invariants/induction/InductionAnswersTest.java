@@ -1,18 +1,25 @@
 package dev.ironwright.invariants.induction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
+import dev.ironwright.invariants.induction.sample.Sample;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
@@ -79,6 +86,58 @@ class InductionAnswersTest {
                 assertTrue(any.contains("idle"), part::toString);
             }
         }
+    }
+
+    static final class Switches implements Protocol<Switches.Bounds> {
+        record Bounds() {}
+
+        record Node(boolean armed, boolean on) {}
+
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup().hosts(Node.class, 3, _ -> Outcome.to(new Node(false, false)));
+        }
+
+        record Flip() implements HostAction<Node> {
+            @Override
+            public Outcome<Node> step(Node self, Local at) {
+                return self.armed ? to(new Node(true, true)) : skip("is not armed");
+            }
+        }
+
+        record Off(At<Node> node) implements Invariant {
+            @Override
+            public boolean holds() {
+                return !node.state().on;
+            }
+        }
+
+        record AnyThree(At<Node> first, At<Node> second, At<Node> third) implements Invariant {
+            @Override
+            public boolean holds() {
+                return true;
+            }
+        }
+    }
+
+    @Test
+    void onlyTheHostThatStepsIsRelevant() {
+        var found = only(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
+        assertEquals(1, found.pattern().size(), found::toString);
+        var part = assertInstanceOf(RelevantPart.Part.class, found.pattern().getFirst());
+        var step = assertInstanceOf(Step.Taken.class, found.step().orElseThrow().step());
+        assertEquals(step.host(), assertInstanceOf(At.class, part.value()).id());
+        assertFalse(part.any().contains("armed"), part::toString);
+    }
+
+    /// Of the 12^3 tuples, only 684 give each host a single state.
+    @Test
+    void theSizeOfAClaimCountsOnlyTuplesThatCanOccur() {
+        var instance = Model.of(Switches.class).within(Map.of(), Optional.empty());
+        var space = new StateSpace(instance, new ObservedValues(() -> new Sample(instance)), 100);
+        var claim = instance.model().claim("AnyThree").orElseThrow();
+        assertTrue(new ClaimEncoder(space, claim, 684).violation().isFalse());
+        assertThrows(InductionException.class, () -> new ClaimEncoder(space, claim, 683));
     }
 
     @Test

@@ -45,7 +45,7 @@ class InferenceTest {
                 assertInstanceOf(
                         InferenceOutcome.Inductive.class,
                         infer(instance(Permit.class), new Control(), "OneHas"));
-        assertEquals("PassImpliesNotHas", found.lemmas().getFirst().name());
+        assertEquals("PassImpliesNotHostHas", found.lemmas().getFirst().name());
         assertTrue(
                 found.lemmas().size() <= 3, "one pass is in flight: one source, one destination");
         assertEquals(List.of("Pass"), found.singleCopies());

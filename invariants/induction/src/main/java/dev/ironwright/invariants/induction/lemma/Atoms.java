@@ -342,9 +342,11 @@ final class Atoms {
                         .filter(it -> roles(it).stream().allMatch(traits::isRing))
                         .toList();
         var test =
-                "Integer.compareUnsigned(\n"
-                        + "\t{1}.index() - {0}.index(),\n"
-                        + "\t{2}.index() - {0}.index())";
+                String.join(
+                        "\n\t",
+                        "Integer.compareUnsigned(",
+                        "{1}.index() - {0}.index(),",
+                        "{2}.index() - {0}.index())");
         var form =
                 Form.infix("{1}", "precedes", "does not precede", "{2} on the ring from {0}", 4, 4)
                         .java(test + " < 0", test + " >= 0");

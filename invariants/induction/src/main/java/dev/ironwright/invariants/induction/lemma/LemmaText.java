@@ -1,7 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
 import com.google.common.base.CaseFormat;
-import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Invariant;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +25,7 @@ import javax.lang.model.SourceVersion;
 public final class LemmaText {
     private static final int LONG_NAME = 60;
     private static final int LINE = 92;
+    private static final Pattern TOKEN = Pattern.compile("(\\.?)([\\p{L}\\p{N}_=!<>+]+)");
 
     /// A comparison that only says which hosts and packets are meant. Names omit it.
     private static final String SELECTION =
@@ -163,11 +164,12 @@ public final class LemmaText {
         var mentioned = new HashSet<String>();
         var words = sentence.replace(UNDEFINED, "").replace(".message", "");
         var name = new StringBuilder();
-        for (var word :
-                Splitter.onPattern("[^\\p{L}\\p{N}_=!<>+]+").omitEmptyStrings().split(words)) {
+        for (var token : TOKEN.matcher(words).results().toList()) {
+            var word = token.group(2);
+            boolean variable = token.group(1).isEmpty();
             if (word.matches("(other|third)[A-Z].*") && words.contains(word + ".")) {
                 name.append(capitalized(word.substring(0, "other".length())));
-            } else if (owners.contains(word)) {
+            } else if (variable && owners.contains(word)) {
                 name.append(mentioned.add(word) ? capitalized(word) : "");
             } else if (!FILLERS.contains(word)
                     || word.equals("size") && !words.contains("majority")) {

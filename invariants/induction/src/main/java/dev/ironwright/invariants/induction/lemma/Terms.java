@@ -315,7 +315,7 @@ final class Terms {
                     term.then(
                                     part,
                                     "((" + name + ") {0})",
-                                    "{0}",
+                                    "{0}.as" + part.getSimpleName(),
                                     a -> part.isInstance(a[0]) ? a[0] : null)
                             .guardedBy("{0} instanceof " + name, "!({0} instanceof " + name + ")"));
         }

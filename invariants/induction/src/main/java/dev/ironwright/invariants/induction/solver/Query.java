@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A request for a state, or a step, that satisfies a goal.
 ///
@@ -16,6 +17,10 @@ public record Query(List<Formula> excluded, Formula goal, Optional<Set<String>> 
 
     public Query excluding(List<Formula> others) {
         return new Query(others, goal, actions);
+    }
+
+    public Query alsoExcluding(Formula further) {
+        return excluding(Stream.concat(excluded.stream(), Stream.of(further)).toList());
     }
 
     public Query by(Set<String> some) {

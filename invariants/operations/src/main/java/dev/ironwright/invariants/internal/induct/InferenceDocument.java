@@ -19,7 +19,6 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// Builds the report of an inference: the lemmas, their dependencies, and what was shown.
 public record InferenceDocument(InferenceResult result) {
@@ -172,16 +171,7 @@ public record InferenceDocument(InferenceResult result) {
     private Sentence inductive(InferenceOutcome.Inductive found, DocumentBuilder out) {
         var evidence = found.evidence();
         out.heading("Evidence");
-        var all = evidence.inductive();
-        var listed =
-                all.stream()
-                        .limit(LISTED)
-                        .map(InferenceDocument::bounds)
-                        .collect(Collectors.toCollection(ArrayList::new));
-        if (all.size() > LISTED) {
-            listed.add(Words.count(all.size() - LISTED, "more instance"));
-        }
-        out.items("Inductive at", listed);
+        out.items("Inductive at", abridged(evidence.inductive()));
         evidence.refuted()
                 .ifPresent(it ->
                         out.warn(
@@ -229,6 +219,15 @@ public record InferenceDocument(InferenceResult result) {
                                 Words.count(found.lemmas().size(), "lemma"),
                                 elsewhere(evidence.validated()),
                                 Words.duration(result.elapsed())));
+    }
+
+    private static List<String> abridged(List<Instance> all) {
+        var listed = new ArrayList<String>();
+        all.stream().limit(LISTED).forEach(each -> listed.add(bounds(each)));
+        if (all.size() > LISTED) {
+            listed.add(Words.count(all.size() - LISTED, "more instance"));
+        }
+        return listed;
     }
 
     private static void exploration(InferenceOutcome.Exploration each, DocumentBuilder out) {
