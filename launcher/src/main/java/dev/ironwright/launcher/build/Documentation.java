@@ -1,15 +1,19 @@
 package dev.ironwright.launcher.build;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// The course and the manual, with the pages and models that they refer to. A package has them at
 /// the same paths as a checkout, so that their links and commands work in both.
 public final class Documentation {
+
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([\\w./-]+)(#[^)\\s]*)?\\)");
 
     private Documentation() {}
 
@@ -20,6 +24,29 @@ public final class Documentation {
             files.addAll(below(root, folder, _ -> true));
         }
         files.addAll(below(root, "samples/src/main/java", file -> file.endsWith("README.md")));
+        for (int i = 0; i < files.size(); i++) {
+            linked(root, files.get(i)).stream()
+                    .filter(it -> !files.contains(it))
+                    .forEach(files::add);
+        }
+        return files;
+    }
+
+    /// Returns the files that a page links to, including those in linked folders.
+    private static List<Path> linked(Path root, Path page) throws IOException {
+        var files = new ArrayList<Path>();
+        if (page.toString().endsWith(".md")) {
+            var text = new String(Files.readAllBytes(root.resolve(page)), StandardCharsets.UTF_8);
+            for (var link : RELATIVE_LINK.matcher(text).results().toList()) {
+                var target = page.resolveSibling(link.group(1)).normalize();
+                if (!target.isAbsolute()
+                        && !target.startsWith("..")
+                        && !target.toString().isEmpty()
+                        && Files.exists(root.resolve(target))) {
+                    files.addAll(below(root, target.toString(), _ -> true));
+                }
+            }
+        }
         return files;
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.launcher.cli.common.ExitCode;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,14 +35,32 @@ class DocsTest {
     void everyRelativeLinkLeadsToAFileAndHeading() throws IOException {
         var broken = new ArrayList<String>();
         for (var page : pages()) {
-            var text = CODE.matcher(withoutBlocks(page)).replaceAll("");
-            LINK.matcher(text)
-                    .results()
-                    .map(match -> match.group(1))
-                    .filter(link -> !link.startsWith("http") && !leads(page, link))
-                    .forEach(link -> broken.add(ROOT.relativize(page) + ": " + link));
+            brokenLinks(page).forEach(link -> broken.add(ROOT.relativize(page) + ": " + link));
         }
         assertEquals(List.of(), broken);
+    }
+
+    @Test
+    void aPackageHasEverythingThatItsPagesLinkTo(@TempDir Path home) throws IOException {
+        var files = Documentation.files(ROOT);
+        for (var file : files) {
+            Files.createDirectories(home.resolve(file).getParent());
+            Files.copy(ROOT.resolve(file), home.resolve(file));
+        }
+        for (var file : files) {
+            if (file.toString().endsWith(".md")) {
+                assertEquals(List.of(), brokenLinks(home.resolve(file)), file::toString);
+            }
+        }
+        assertEquals(files, Documentation.files(home));
+    }
+
+    private static List<String> brokenLinks(Path page) {
+        return LINK.matcher(CODE.matcher(withoutBlocks(page)).replaceAll(""))
+                .results()
+                .map(match -> match.group(1))
+                .filter(link -> !link.startsWith("http") && !leads(page, link))
+                .toList();
     }
 
     @Test

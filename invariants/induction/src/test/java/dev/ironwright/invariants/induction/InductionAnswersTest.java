@@ -91,28 +91,29 @@ class InductionAnswersTest {
     static final class Switches implements Protocol<Switches.Bounds> {
         record Bounds() {}
 
-        record Node(boolean armed, boolean on) {}
+        record Switch(boolean armed, boolean on) {}
 
         @Override
         public Setup setup(Bounds bounds) {
-            return new Setup().hosts(Node.class, 3, _ -> Outcome.to(new Node(false, false)));
+            return new Setup().hosts(Switch.class, 3, _ -> Outcome.to(new Switch(false, false)));
         }
 
-        record Flip() implements HostAction<Node> {
+        record Flip() implements HostAction<Switch> {
             @Override
-            public Outcome<Node> step(Node self, Local at) {
-                return self.armed ? to(new Node(true, true)) : skip("is not armed");
+            public Outcome<Switch> step(Switch self, Local at) {
+                return self.armed ? to(new Switch(true, true)) : skip("is not armed");
             }
         }
 
-        record Off(At<Node> node) implements Invariant {
+        record Off(At<Switch> node) implements Invariant {
             @Override
             public boolean holds() {
                 return !node.state().on;
             }
         }
 
-        record AnyThree(At<Node> first, At<Node> second, At<Node> third) implements Invariant {
+        record AnyThree(At<Switch> first, At<Switch> second, At<Switch> third)
+                implements Invariant {
             @Override
             public boolean holds() {
                 return true;
