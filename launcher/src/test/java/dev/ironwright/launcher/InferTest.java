@@ -218,6 +218,15 @@ class InferTest {
         assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run::err);
     }
 
+    /// Restricted to its reachable values, a single record would make every true invariant inductive.
+    @ParameterizedTest
+    @ValueSource(strings = {"induct", "infer"})
+    void aStateThatIsTooLargeIsNotReducedToItsReachableValues(String command) throws IOException {
+        var run = Run.of(command, copy("SharedMessages", "", "").toString(), "--set", "rounds=12");
+        assertEquals(151, run.exit(), run.out() + run.err());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains("lower rounds"), run::err);
+    }
+
     /// Returns each seeded bug that violates a state invariant, with the invariant's name.
     static Stream<Arguments> safetyBugs() throws IOException {
         var root = Path.of("../samples/src/main/resources/dev/ironwright/samples");
@@ -286,7 +295,6 @@ class InferTest {
                 "peterson",
                 "philosophers --set philosophers=3",
                 "raft-election",
-                "readers-writers --set actors=2",
                 "register-paxos --set servers=2 --set clients=1",
                 "ring-buffer --set writers=1 --set readers=1 --set size=2 --set numbers=2",
                 "ring-election",

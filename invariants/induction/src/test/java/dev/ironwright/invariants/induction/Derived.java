@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction;
 
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
@@ -13,7 +14,7 @@ import java.util.List;
 /// A protocol without domain annotations. Only an unreachable state can count to three.
 final class Derived implements Protocol<Derived.Bounds> {
 
-    record Bounds() {}
+    record Bounds(@Default("1") int counters) {}
 
     record Counter(int count, boolean eager, List<Boolean> marks) {}
 
@@ -22,7 +23,7 @@ final class Derived implements Protocol<Derived.Bounds> {
         return new Setup()
                 .hosts(
                         Counter.class,
-                        1,
+                        bounds.counters(),
                         _ -> Outcome.to(new Counter(0, false, List.of(false, false))));
     }
 

@@ -88,39 +88,6 @@ class InductionAnswersTest {
         }
     }
 
-    static final class Switches implements Protocol<Switches.Bounds> {
-        record Bounds() {}
-
-        record Switch(boolean armed, boolean on) {}
-
-        @Override
-        public Setup setup(Bounds bounds) {
-            return new Setup().hosts(Switch.class, 3, _ -> Outcome.to(new Switch(false, false)));
-        }
-
-        record Flip() implements HostAction<Switch> {
-            @Override
-            public Outcome<Switch> step(Switch self, Local at) {
-                return self.armed ? to(new Switch(true, true)) : skip("is not armed");
-            }
-        }
-
-        record Off(At<Switch> node) implements Invariant {
-            @Override
-            public boolean holds() {
-                return !node.state().on;
-            }
-        }
-
-        record AnyThree(At<Switch> first, At<Switch> second, At<Switch> third)
-                implements Invariant {
-            @Override
-            public boolean holds() {
-                return true;
-            }
-        }
-    }
-
     @Test
     void onlyTheHostThatStepsIsRelevant() {
         var found = only(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
@@ -267,7 +234,15 @@ class InductionAnswersTest {
     @Test
     void aRestrictedDomainIsReported() {
         var report =
-                decide(Derived.class, InductionLimits.DEFAULT.withValues(5), PLAN, "AtMostTwo");
+                Induction.decide(
+                        Model.of(Derived.class).within(Map.of("counters", "2"), Optional.empty()),
+                        new InductionRequest(
+                                List.of("AtMostTwo"),
+                                List.of(),
+                                InductionLimits.DEFAULT.withValues(5),
+                                PLAN),
+                        new Control(),
+                        Induction.Listener.SILENT);
         assertEquals("inductive", report.verdict());
         assertTrue(report.domains().stream().anyMatch(FieldDomain::restricted), report::toString);
     }

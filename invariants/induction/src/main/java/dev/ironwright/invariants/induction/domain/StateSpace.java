@@ -339,6 +339,17 @@ public final class StateSpace implements Facts {
         return types.derived();
     }
 
+    /// Returns whether the state is a single variable that was restricted to its reachable values.
+    /// Every true invariant is then inductive.
+    public boolean hasOnlyReachableStates() {
+        return slots() == 1
+                && packetIds.isEmpty()
+                && derived().stream().anyMatch(FieldDomain::restricted)
+                && factsOf(0)
+                        .mapToObj(this::value)
+                        .allMatch(it -> observed.at(Site.of(it.getClass())).contains(it));
+    }
+
     /// Names the largest domain and the bounds to lower.
     public String advice() {
         return types.advice();

@@ -303,7 +303,11 @@ final class TypeValues {
             }
         }
         if (all.size() <= LISTED) {
-            text = all.stream().map(String::valueOf).collect(Collectors.joining(", ", "{", "}"));
+            text =
+                    all.stream()
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(", ", "{", "}"))
+                            .replaceAll("\\R", " ");
         }
         derived.put(site, new FieldDomain(site.toString(), text, false));
         return all;

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
+import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.lemma.JavaText;
 import dev.ironwright.invariants.induction.lemma.Language;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
@@ -50,6 +51,8 @@ public final class Inferrer {
     private Optional<Instance> refuted = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
     private volatile Optional<InferenceOutcome.Breach> lastBreach = Optional.empty();
+
+    private record Failure(Closure.Open cause, StateSpace space) {}
 
     /// @param instance the instance with only the properties and constraints as its claims
     /// @param taken the names that new records must not have
@@ -96,6 +99,7 @@ public final class Inferrer {
             }
         }
         boolean gaveUp = false;
+        Failure failure = null;
         var searches =
                 Language.STAGES.stream()
                         .<Supplier<Strengthening>>map(
@@ -117,9 +121,14 @@ public final class Inferrer {
             if (gaveUp) {
                 break;
             }
-            lastBreach =
-                    Optional.of(
-                            breach(open.goal() instanceof Goal.Types ? open : search.cause(open)));
+            // The lemmas of the last language are contrived, so an earlier cause explains more.
+            if (stage < searches.size() - 1
+                    || failure == null
+                    || search.canExclude(failure.space, failure.cause.step())) {
+                var cause = open.goal() instanceof Goal.Types ? open : search.cause(open);
+                failure = new Failure(cause, prover.problem().space());
+                lastBreach = Optional.of(breach(cause));
+            }
         }
         fail(reach, gaveUp);
     }
@@ -243,8 +252,9 @@ public final class Inferrer {
             }
             var validated =
                     samples.stream().map(it -> exploration(it, proof.violatedIn(it))).toList();
+            outcome = proof.outcome(evidence(proof, search, validated, minimal));
             progress.accept("dependencies between lemmas");
-            proof.explain();
+            HangGuard.within(budget.part(budget.left().dividedBy(2)), proof::explain);
             outcome = proof.outcome(evidence(proof, search, validated, minimal));
             if (attempt == MAX_RETRIES
                     || validated.stream().allMatch(it -> it.violated().isEmpty())) {

@@ -59,6 +59,8 @@ final class Proof {
 
     /// Computes the dependencies, and a counterexample that each lemma excludes.
     void explain() {
+        // If the time runs out, the dependencies that the existing proofs used must suffice.
+        names.keySet().forEach(goal -> needs.put(goal, used(goal)));
         for (var goal : names.keySet()) {
             var all = new LinkedHashSet<Goal>();
             for (var prover : provers) {
@@ -84,6 +86,16 @@ final class Proof {
             needs.put(goal, all);
         }
         lemmas.forEach(lemma -> breach(lemma).ifPresent(breach -> breaches.put(lemma, breach)));
+    }
+
+    private Set<Goal> used(Goal goal) {
+        var all = new LinkedHashSet<>(provers.getFirst().roots());
+        provers.forEach(it ->
+                it.proof(goal, lemmas)
+                        .orElse(lemmas)
+                        .forEach(lemma -> all.add(new Goal.Helper(lemma))));
+        all.removeIf(it -> it.equals(goal) || it instanceof Goal.Types);
+        return all;
     }
 
     private Optional<InferenceOutcome.Breach> breach(Lemma lemma) {

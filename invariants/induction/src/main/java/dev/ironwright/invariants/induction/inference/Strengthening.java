@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction.inference;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
+import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.sample.Sample;
 
 import java.util.ArrayList;
@@ -77,6 +78,11 @@ final class Strengthening {
             }
         }
         return cause;
+    }
+
+    /// Returns whether some lemma excludes the first state of a counterexample.
+    boolean canExclude(StateSpace space, FactStep step) {
+        return finder.excluding(space, step.before(), step.before()).isPresent();
     }
 
     private boolean repair(Closure.Open open) {

@@ -60,6 +60,9 @@ public record JavaText(Class<?> place, Predicate<Class<?>> imported) {
     }
 
     private static String escape(int character) {
+        if (character == '\n') {
+            return "\\n";
+        }
         if (character < ' ') {
             return "\\%03o".formatted(character);
         }

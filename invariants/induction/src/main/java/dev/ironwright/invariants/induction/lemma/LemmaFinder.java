@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 ///
 /// The known states are samples of reachable states, and states that were [assumed][#assume] to be
 /// reachable. Lemmas over fewer components are preferred, then those over the facts that matter,
-/// then shorter ones.
+/// then those over fewer elements of collections, then shorter ones.
 public final class LemmaFinder {
     private final Traits traits;
     private final Language language;
@@ -92,12 +92,17 @@ public final class LemmaFinder {
         members.removeIf(member -> !traits.isReadable(member.sort));
         members.sort(Comparator.comparing(Member::sort, Sort.ORDER));
         for (int size = 1; size <= language.components(); size++) {
-            var byInessential = new TreeMap<Long, List<List<Member>>>();
+            var byPreference = new TreeMap<Long, List<List<Member>>>();
             for (var tuple : tuples(members, size)) {
-                long count = tuple.stream().filter(member -> !member.essential).count();
-                byInessential.computeIfAbsent(count, _ -> new ArrayList<>()).add(tuple);
+                long inessential = tuple.stream().filter(member -> !member.essential).count();
+                long elements =
+                        tuple.stream().filter(member -> member.sort.contents().isPresent()).count();
+                byPreference
+                        .computeIfAbsent(
+                                inessential * (size + 1) + elements, _ -> new ArrayList<>())
+                        .add(tuple);
             }
-            for (var tuples : byInessential.values()) {
+            for (var tuples : byPreference.values()) {
                 var lemma = shortest(facts, tuples);
                 if (lemma.isPresent()) {
                     return lemma;

@@ -329,7 +329,9 @@ final class Terms {
             }
             var both = List.of(container, key);
             if (container.is(List.class) && key.isNumber() && key.use() != Term.Use.COUNT) {
-                if (container.components() != 0 || key.use() == Term.Use.INDEX) {
+                if (key.use() == Term.Use.INDEX
+                        ? hasOnePerHost(container, key)
+                        : container.components() != 0) {
                     addElement(both, 0);
                 }
                 if (container.components() != 0 && key.use() != Term.Use.INDEX) {
@@ -345,6 +347,17 @@ final class Terms {
                 add(value.guardedBy("{0}.containsKey({1})", "!{0}.containsKey({1})").costing(1), 2);
             }
         }
+    }
+
+    /// A host's index selects an element only from a list that is as long as the host's role.
+    private boolean hasOnePerHost(Term list, Term index) {
+        var hosts = range(index.arguments().getFirst());
+        return range(list).stream()
+                .allMatch(each ->
+                        hosts.stream()
+                                .allMatch(id ->
+                                        traits.roleSize(((HostId) id).role())
+                                                == ((List<?>) each).size()));
     }
 
     /// @param base the number of the list's first element

@@ -91,6 +91,13 @@ final class Traits {
                         .anyMatch(parameter -> parameter.type() == type);
     }
 
+    int roleSize(String name) {
+        return domain.instance().setup().roles().stream()
+                .filter(role -> role.name().equals(name))
+                .mapToInt(role -> role.hosts())
+                .sum();
+    }
+
     boolean isRoleSize(long number) {
         return domain.instance().setup().roles().stream().anyMatch(role -> role.hosts() == number);
     }

@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 /// An instance prepared for induction: its domains, transitions and claims, and a solver for them.
 public final class Problem {
     private static final int LARGEST_DERIVED_DOMAIN = 10_000;
+    private static final int LARGEST_SINGLE_DOMAIN = 60_000;
     private static final int REDUCED_DOMAIN = 3_000;
     private static final int ESCAPES_PER_ROUND = 200;
 
@@ -52,13 +53,16 @@ public final class Problem {
         this.observed = observed;
         space = new StateSpace(instance, observed, limits.values());
         int largest = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
-        if (largest > LARGEST_DERIVED_DOMAIN
-                && limits.values() > LARGEST_DERIVED_DOMAIN
-                && !space.derived().isEmpty()) {
+        int most = space.slots() == 1 ? LARGEST_SINGLE_DOMAIN : LARGEST_DERIVED_DOMAIN;
+        if (largest > most && limits.values() > most && !space.derived().isEmpty()) {
             throw new InductionException(
                     "the domains are too large for induction. " + space.advice());
         }
         moves = new Moves(space, limits.tuples() / COST_OF_A_STEP);
+        if (space.hasOnlyReachableStates()) {
+            throw new InductionException(
+                    "the state has too many values for induction. " + space.advice());
+        }
         solver = Suppliers.memoize(() -> new StepSolver(space, moves));
         for (var claim : instance.model().claims()) {
             if (claim.is(Invariant.class)

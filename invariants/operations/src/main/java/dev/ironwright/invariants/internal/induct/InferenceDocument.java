@@ -157,7 +157,7 @@ public record InferenceDocument(InferenceResult result) {
         }
         out.text(
                 "A lemma compares up to three hosts, packets, variables or elements of their"
-                    + " collections. It cannot require that a packet exists, count hosts or"
+                    + " collections. It cannot require that a host or packet exists, count hosts or"
                     + " packets, or depend on their order. Add a helper method for a missing term,"
                     + " or write an invariant that excludes this state and name it with"
                     + " --property.");
