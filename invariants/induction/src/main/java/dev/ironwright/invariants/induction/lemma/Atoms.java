@@ -264,8 +264,10 @@ final class Atoms {
                 && Terms.fits(one.typeArgument(Collection.class, 0), other)
                 && (other.use() == Term.Use.PLAIN && other.components() != 0 || arithmetic)
                 && mayMeet(one, other)) {
+            // Of an element of a sealed type, `instanceof` says the same more clearly.
+            int cost = one.components() == other.components() && !other.guards().isEmpty() ? 3 : 1;
             add(
-                    Form.call("{0}.contains({1})", "{0} contains {1}", "{0} lacks {1}", 1, 1),
+                    Form.call("{0}.contains({1})", "{0} contains {1}", "{0} lacks {1}", cost, cost),
                     a -> ((Collection<?>) a[0]).contains(a[1]),
                     one,
                     other);
