@@ -14,6 +14,7 @@ import dev.ironwright.explorer.analysis.ReachedCells;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.reduction.Totality;
 import dev.ironwright.protocols.HostSharedAction;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Tests models whose shared variables differ in every state, with the default thresholds.
@@ -188,6 +190,49 @@ class DirectEvaluationTest {
     @Test
     void theSampleDetectsAStepThatBecomesImpure() {
         var report = Failures.report(Drifts.class, PLAN);
+        assertTrue(isDirect(report));
+        assertEquals(
+                Mistake.Kind.UNSTABLE,
+                assertInstanceOf(Verdict.Failed.class, report.verdict()).mistake().kind());
+    }
+
+    /// Its steps are pure until the search has found a violation.
+    static final class DriftsLate implements Specification<None> {
+        private static final AtomicBoolean FOUND = new AtomicBoolean();
+        private static final AtomicInteger CALLS = new AtomicInteger();
+
+        @Override
+        public Setup setup(None bounds) {
+            FOUND.set(false);
+            return new Setup().shared(new Count(0));
+        }
+
+        record Increment() implements SharedAction<Count> {
+            @Override
+            public Outcome<Count> step(Count count) {
+                return to(new Count(count.n + 1));
+            }
+        }
+
+        record Wait() implements SharedAction<Count> {
+            @Override
+            public Outcome<Count> step(Count count) {
+                return skip("call " + (FOUND.get() ? CALLS.incrementAndGet() : 0));
+            }
+        }
+
+        record Small(Count count) implements Invariant {
+            @Override
+            public boolean holds() {
+                FOUND.compareAndSet(false, count.n >= 9_000);
+                return count.n < 9_000;
+            }
+        }
+    }
+
+    @Test
+    void aStepThatIsImpureWhileATraceIsBuiltIsAModelError() {
+        var report = Failures.report(DriftsLate.class, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
         assertEquals(
                 Mistake.Kind.UNSTABLE,

@@ -34,10 +34,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /// The raw result of a finished search, from which the verdict, traces and coverage are
 /// computed.
 public final class Exploration {
+
+    private static final Set<Mistake.Kind> IMPURE =
+            Set.of(Mistake.Kind.UNSTABLE, Mistake.Kind.MUTABLE_STATE);
 
     private final Tables tables;
     private final Monitor monitor;
@@ -135,9 +140,12 @@ public final class Exploration {
     private List<Verdict> found() {
         if (found.isEmpty()) {
             var all = new ArrayList<Verdict>();
-            findings.deadlock().ifPresent(state -> all.add(deadlock(state)));
+            findings.deadlock()
+                    .flatMap(state -> replayed(() -> deadlock(state)))
+                    .ifPresent(all::add);
             if (all.isEmpty() || findings.keepsGoing()) {
-                findings.broken().forEach(each -> all.add(violated(each)));
+                findings.broken()
+                        .forEach(each -> replayed(() -> violated(each)).ifPresent(all::add));
             }
             all.sort(
                     Comparator.comparingInt(Exploration::length)
@@ -145,6 +153,20 @@ public final class Exploration {
             found = List.copyOf(all);
         }
         return found;
+    }
+
+    /// Builds a result from a trace. This evaluates steps again, and may reveal that one is impure;
+    /// the search then has a model error instead of that result.
+    private <T> Optional<T> replayed(Supplier<T> result) {
+        try {
+            return Optional.of(result.get());
+        } catch (MistakeException e) {
+            if (!IMPURE.contains(e.mistake().kind())) {
+                throw e;
+            }
+            findings.failed(new Findings.Failure(e.mistake(), -1, -1));
+            return Optional.empty();
+        }
     }
 
     private static int length(Verdict verdict) {
@@ -169,10 +191,10 @@ public final class Exploration {
         if (failure.state() < 0 || hangs()) {
             return new Verdict.Failed(failure.mistake(), Optional.empty());
         }
-        var trace = paths.trace(pathTo(failure.state(), failure.ordinal()));
+        var trace = replayed(() -> paths.trace(pathTo(failure.state(), failure.ordinal())));
         return new Verdict.Failed(
                 failure.mistake(),
-                Optional.of(trace).filter(it -> occurredIn(it.last(), failure.mistake().site())));
+                trace.filter(it -> occurredIn(it.last(), failure.mistake().site())));
     }
 
     /// Returns true if the error occurred in this state. A nondeterministic step is detected
@@ -314,7 +336,9 @@ public final class Exploration {
                 var name = monitor.goalNames().get(goal);
                 long state = findings.goalState(goal);
                 int place = goal;
-                met.computeIfAbsent(name, _ -> paths.trace(pathToGoal(place, state)));
+                met.computeIfAbsent(
+                        name,
+                        _ -> replayed(() -> paths.trace(pathToGoal(place, state))).orElse(null));
             }
         }
         return met;
