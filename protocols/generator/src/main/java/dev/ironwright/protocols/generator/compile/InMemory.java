@@ -37,7 +37,11 @@ public final class InMemory {
             return known;
         }
         var compiled = compile(sources, Classpath.options());
-        LATEST.put(Map.copyOf(sources), compiled);
+        // A failure may be temporary: the compiler reports an interrupt as an unreadable class
+        // file.
+        if (compiled.errors().isEmpty()) {
+            LATEST.put(Map.copyOf(sources), compiled);
+        }
         return compiled;
     }
 
