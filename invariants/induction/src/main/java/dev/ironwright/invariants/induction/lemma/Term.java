@@ -10,6 +10,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /// An expression over the components of a lemma that can be both evaluated and printed.
 ///
@@ -81,30 +82,26 @@ final class Term {
     }
 
     static Term variable(Binding binding, int index, Type type, String name) {
-        var term =
-                new Term(
-                        type,
-                        new Text(name, name),
-                        List.of(),
-                        _ ->
-                                binding.get(index) instanceof Contents.Element element
-                                        ? element.owner()
-                                        : binding.get(index));
-        term.variables = 1 << index;
-        return term;
+        return variable(binding, index, type, name, Contents.Element::owner);
     }
 
     /// Returns the variable for a component that is an element of a collection.
     static Term element(Binding binding, int index, Type type, String name) {
-        var term =
-                new Term(
-                        type,
-                        new Text(name, name),
-                        List.of(),
-                        _ ->
-                                binding.get(index) instanceof Contents.Element element
-                                        ? element.value()
-                                        : null);
+        return variable(binding, index, type, name, Contents.Element::value);
+    }
+
+    private static Term variable(
+            Binding binding,
+            int index,
+            Type type,
+            String name,
+            Function<Contents.Element, Object> part) {
+        Operation read =
+                _ ->
+                        binding.get(index) instanceof Contents.Element element
+                                ? part.apply(element)
+                                : binding.get(index);
+        var term = new Term(type, new Text(name, name), List.of(), read);
         term.variables = 1 << index;
         return term;
     }
