@@ -32,6 +32,7 @@
   </scm>
 
   <modules>
+    <module>protocols/test-support</module>
     <module>protocols</module>
     <module>protocols/runtime</module>
     <module>protocols/loader</module>
@@ -171,6 +172,12 @@
         <groupId>dev.ironwright</groupId>
         <artifactId>ironwright-workbench-ui</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ironwright</groupId>
+        <artifactId>ironwright-test-support</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
 
       <dependency>
@@ -590,7 +597,7 @@
       <!-- ./mvnw -Pcluster verify: the search on Apache Spark too, which fetches 222 MB. -->
       <id>cluster</id>
       <modules>
-        <module>explorer/cluster</module>
+        <module>launcher/spark</module>
       </modules>
     </profile>
     <profile>

@@ -25,6 +25,10 @@
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-protocols</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

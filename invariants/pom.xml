@@ -50,5 +50,9 @@
       <artifactId>jimfs</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -24,6 +24,10 @@
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -35,13 +39,14 @@
           <include>**/internal/collect/*.java</include>
         </includes>
       </resource>
-      <!-- Code completion reads parameter names and doc comments from these sources. -->
+      <!-- Code completion reads these sources, and the generator copies some of them. -->
       <resource>
         <directory>src/main/java</directory>
         <targetPath>META-INF/ironwright/sources</targetPath>
         <includes>
           <include>dev/ironwright/protocols/*.java</include>
           <include>dev/ironwright/protocols/history/*.java</include>
+          <include>dev/ironwright/protocols/model/Exact.java</include>
         </includes>
       </resource>
     </resources>

@@ -36,5 +36,9 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

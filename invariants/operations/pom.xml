@@ -28,5 +28,9 @@
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-generator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -37,5 +37,9 @@
       <groupId>com.github.javaparser</groupId>
       <artifactId>javaparser-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 </project>

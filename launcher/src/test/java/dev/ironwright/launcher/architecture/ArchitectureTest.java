@@ -75,6 +75,7 @@ class ArchitectureTest {
         code =
                 new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .withImportOption(it -> !it.contains("/dev/ironwright/testing/"))
                         .importPackages("dev.ironwright");
     }
 

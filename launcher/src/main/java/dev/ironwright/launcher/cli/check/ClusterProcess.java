@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 /// `SPARK_HOME`.
 public final class ClusterProcess {
 
-    private static final String MODULE = "explorer/cluster";
+    private static final String MODULE = "launcher/spark";
+
+    /// The folder of a checkout into which [#MODULE] installs Spark.
+    private static final String SPARK_HOME = "explorer/cluster/target/spark";
 
     private static final String JAR = "ironwright/ironwright-cluster.jar";
 
@@ -106,12 +109,12 @@ public final class ClusterProcess {
                     "Use a package or a checkout: see docs/spark.md.");
         }
         build(checkout.get());
-        return checkout.get().resolve(MODULE).resolve("target/spark");
+        return checkout.get().resolve(SPARK_HOME);
     }
 
     /// Builds the module when it is older than what this process runs.
     private void build(Path root) throws IOException, InterruptedException {
-        var target = root.resolve(MODULE).resolve("target/spark");
+        var target = root.resolve(SPARK_HOME);
         var built = target.resolve(JAR);
         var own = root.resolve("launcher/target/ironwright/stamp");
         if (Files.exists(built)

@@ -20,6 +20,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- Users' spark-submit scripts name the jar in this folder. -->
+    <spark.home>${maven.multiModuleProjectDirectory}/explorer/cluster/target/spark</spark.home>
     <!-- Each test starts a cluster. -->
     <tests.forks>1</tests.forks>
     <tests.jvm>
@@ -62,6 +64,10 @@
       <artifactId>spark-core_2.13</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-test-support</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -70,13 +76,23 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <SPARK_HOME>${project.basedir}/target/spark</SPARK_HOME>
+            <SPARK_HOME>${spark.home}</SPARK_HOME>
             <SPARK_SCALA_VERSION>2.13</SPARK_SCALA_VERSION>
             <SPARK_LOCAL_IP>127.0.0.1</SPARK_LOCAL_IP>
           </environmentVariables>
         </configuration>
       </plugin>
-      <!-- What a check on a cluster starts: target/spark, which Spark takes for its home. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <configuration>
+          <filesets>
+            <fileset>
+              <directory>${spark.home}</directory>
+            </fileset>
+          </filesets>
+        </configuration>
+      </plugin>
+      <!-- The Spark installation that a check on a cluster starts. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -87,7 +103,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.basedir}/target/spark/jars</outputDirectory>
+              <outputDirectory>${spark.home}/jars</outputDirectory>
               <includeScope>provided</includeScope>
             </configuration>
           </execution>
@@ -104,7 +120,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <outputFile>${project.basedir}/target/spark/ironwright/ironwright-cluster.jar</outputFile>
+              <outputFile>${spark.home}/ironwright/ironwright-cluster.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>

@@ -1,0 +1,34 @@
+package dev.ironwright.testing;
+
+import java.util.Random;
+
+/// Seeds for randomized tests. Every seed is offset by a base, which is 0 unless the system
+/// property `tests.seed` sets it.
+public final class Seeds {
+
+    static final String PROPERTY = "tests.seed";
+
+    private Seeds() {}
+
+    /// Returns the base seed.
+    ///
+    /// @throws NumberFormatException if the property is not an `int`
+    public static int base() {
+        return Integer.parseInt(System.getProperty(PROPERTY, "0"));
+    }
+
+    /// Returns the seed with the given index.
+    public static long of(long index) {
+        return base() + index;
+    }
+
+    /// Returns the seed with the given index, for generators that take an `int`.
+    public static int ofInt(int index) {
+        return base() + index;
+    }
+
+    /// Returns a generator that starts from the seed with the given index.
+    public static Random random(long index) {
+        return new Random(of(index));
+    }
+}

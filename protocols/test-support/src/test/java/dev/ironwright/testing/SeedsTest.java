@@ -1,0 +1,70 @@
+package dev.ironwright.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+
+class SeedsTest {
+    private final int originalBase = Seeds.base();
+    private final PrintStream originalErr = System.err;
+
+    @AfterEach
+    void restore() {
+        System.setProperty(Seeds.PROPERTY, Integer.toString(originalBase));
+        System.setErr(originalErr);
+    }
+
+    @Test
+    void seedEqualsItsIndexByDefault() {
+        System.clearProperty(Seeds.PROPERTY);
+        assertEquals(7, Seeds.of(7));
+    }
+
+    @Test
+    void baseOffsetsEverySeed() {
+        System.setProperty(Seeds.PROPERTY, "1000");
+        assertEquals(1007, Seeds.of(7));
+        assertEquals(1007, Seeds.ofInt(7));
+        assertEquals(new Random(1007).nextLong(), Seeds.random(7).nextLong());
+    }
+
+    @Test
+    void malformedBaseIsRejected() {
+        System.setProperty(Seeds.PROPERTY, "today");
+        assertThrows(NumberFormatException.class, () -> Seeds.of(0));
+    }
+
+    /// Surefire does not run nested classes.
+    static class Failing {
+        @Test
+        void fails() {
+            fail();
+        }
+    }
+
+    @Test
+    void failingTestPrintsTheBaseSeed() {
+        System.setProperty(Seeds.PROPERTY, "1000");
+        var printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(Failing.class))
+                                .build());
+        assertEquals(
+                "Failing.fails failed with -Dtests.seed=1000",
+                printed.toString(StandardCharsets.UTF_8).strip());
+    }
+}
