@@ -14,6 +14,8 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Painters;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.PairAction;

@@ -14,6 +14,8 @@ import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Executions;
 import dev.ironwright.invariants.scenario.MoveWriter;
 import dev.ironwright.invariants.scenario.Replay;
 import dev.ironwright.invariants.scenario.Scenario;

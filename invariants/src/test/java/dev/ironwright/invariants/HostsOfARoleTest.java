@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.HostAction;

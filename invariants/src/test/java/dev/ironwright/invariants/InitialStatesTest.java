@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;

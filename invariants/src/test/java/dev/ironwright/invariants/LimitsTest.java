@@ -15,6 +15,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;

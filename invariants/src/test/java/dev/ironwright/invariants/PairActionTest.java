@@ -9,6 +9,8 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;

@@ -14,6 +14,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;

@@ -30,15 +30,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Seeded random protocols on the duplicating network, with rarely false claims over packets.
-/// Every decision is a hash of the seed and its inputs.
-final class RandomGossip implements Protocol<RandomGossip.Bounds> {
+///
+/// Every decision is a hash of the seed and its inputs. The hash includes qualified class names,
+/// so moving this class or renaming its records changes the protocol of every seed.
+public final class RandomGossip implements Protocol<RandomGossip.Bounds> {
 
-    static final Plan PLAN =
+    public static final Plan PLAN =
             Plan.DEFAULT.withDeadlock(false).withMaxDepth(6).withSymmetry(Plan.Symmetry.OFF);
 
     /// @param notes the number of different messages
     /// @param rarity one in this many tuples violates a claim
-    record Bounds(@Default("0") int seed, @Default("2") int notes, @Default("9") int rarity) {
+    public record Bounds(
+            @Default("0") int seed, @Default("2") int notes, @Default("9") int rarity) {
 
         int pick(int choices, Object... inputs) {
             return Math.floorMod(StableHash.of(List.of(seed, List.of(inputs))), choices);
@@ -53,20 +56,20 @@ final class RandomGossip implements Protocol<RandomGossip.Bounds> {
 
     record Note(int value) implements Message {}
 
-    static Instance withMaskClaims(int seed) {
+    public static Instance withMaskClaims(int seed) {
         return Model.of(RandomGossip.class)
                 .within(new Bounds(seed, 2 + seed % 3, 400))
                 .claiming(List.of("HostAndPacket", "TwoPackets", "OnePacket", "Changes"));
     }
 
     /// Returns an instance with the named claim, which searches a `Packets` component.
-    static Instance withSetClaim(int seed, String claim) {
+    public static Instance withSetClaim(int seed, String claim) {
         return Model.of(RandomGossip.class)
                 .within(new Bounds(seed, 3, 12 + 12 * (seed % 8)))
                 .claiming(List.of(claim));
     }
 
-    static Instance large() {
+    public static Instance large() {
         return Model.of(RandomGossip.class)
                 .within(new Bounds(2, 30, Integer.MAX_VALUE))
                 .claiming(List.of("HostAndPacket", "TwoPackets"));

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.partialorder.PartialOrderSupport;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Final;

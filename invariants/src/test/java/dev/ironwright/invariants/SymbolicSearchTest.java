@@ -15,6 +15,8 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.estimate.SymbolicTrial;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.ImpureCounter;
 import dev.ironwright.invariants.liveness.Liveness;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -194,7 +196,7 @@ class SymbolicSearchTest {
 
     @Test
     void anImpureStepIsReported() {
-        var instance = Model.of(StepMistakesTest.Counts.class).within(Map.of(), Optional.empty());
+        var instance = Model.of(ImpureCounter.class).within(Map.of(), Optional.empty());
 
         var failed = assertInstanceOf(Verdict.Failed.class, verdict(instance));
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.Claims;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.State;
+import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;

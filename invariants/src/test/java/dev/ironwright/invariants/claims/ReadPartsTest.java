@@ -10,8 +10,8 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.Agreement;
-import dev.ironwright.invariants.Couriers;
+import dev.ironwright.invariants.fixtures.Couriers;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -52,7 +52,7 @@ class ReadPartsTest {
     @ParameterizedTest
     @EnumSource
     void randomClaimsSayTheSame(Network network) {
-        Agreement.ofEach(
+        Sweeps.inParallel(
                 LongStream.range(0, 25),
                 network,
                 (it, seed) -> assertAgreement(RandomProtocols.instance(seed, it)));

@@ -1,0 +1,79 @@
+package dev.ironwright.invariants.agreement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.ReferenceExplorer;
+import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.model.Instance;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/// Tests that all search orders agree on random protocols, with and without a depth limit.
+class OrderAgreementTest {
+
+    private static final int SEEDS = 15;
+    private static final Set<String> FOUND = Set.of("violated", "deadlock");
+
+    @ParameterizedTest
+    @EnumSource
+    void everyOrderFindsTheSame(Network network) {
+        Sweeps.inParallel(
+                Sweeps.smallProtocols(SEEDS, network),
+                network,
+                OrderAgreementTest::assertAgreement);
+    }
+
+    @Test
+    void everyOrderReportsThatAllInitialStatesArePruned() {
+        assertAgreement(Network.UNORDERED_DUPLICATING, 105);
+        assertAgreement(Network.ORDERED, 1039);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void everyOrderFindsTheSameInThousands(Network network) {
+        Sweeps.inParallel(LongStream.range(0, 2000), network, OrderAgreementTest::assertAgreement);
+    }
+
+    private static void assertAgreement(Network network, long seed) {
+        var instance = RandomProtocols.instance(seed, network);
+        var plan = RandomProtocols.plan(seed);
+        var expected = ReferenceExplorer.explore(instance, plan);
+        for (int workers = 1; workers <= 2; workers++) {
+            assertDeepening(expected, instance, plan.withWorkers(workers));
+            assertDepthFirst(expected, instance, plan.withWorkers(workers));
+        }
+    }
+
+    private static void assertDeepening(Findings expected, Instance instance, Plan plan) {
+        var report = Agreement.check(instance, plan.withOrder(Order.ITERATIVE_DEEPENING));
+        assertEquals(expected, Findings.of(report));
+        new Executions(instance).assertAllOf(report);
+    }
+
+    /// It may find something else, further away, but never nothing.
+    private static void assertDepthFirst(Findings expected, Instance instance, Plan plan) {
+        var report = Agreement.check(instance, plan.withOrder(Order.DEPTH_FIRST));
+        if (FOUND.contains(expected.verdict())) {
+            assertTrue(FOUND.contains(report.verdict().label()), () -> "" + report.verdict());
+        } else {
+            assertEquals(expected, Findings.of(report));
+        }
+        new Executions(instance).assertAllOf(report);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.ironwright.invariants.agreement;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.math.Quantiles;
+
+import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.reference.ReferenceExplorer;
+import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
+import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.RandomSource;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.Model;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+import javax.tools.ToolProvider;
+
+/// Loads generated source text with the real loader, and compares the checker's result with that of
+/// the reference explorer on classes that plain `javac` compiled.
+class SourceAgreementTest {
+    @TempDir Path folder;
+
+    @Test
+    void generatedModelsAgree() {
+        assertAgreement(LongStream.range(0, 30));
+    }
+
+    @Tag("long")
+    @Test
+    void aThousandGeneratedModelsAgree() {
+        assertAgreement(LongStream.range(1_000, 2_000));
+    }
+
+    private void assertAgreement(LongStream seeds) {
+        var all = new ArrayList<Findings>();
+        assertAll(
+                seeds.mapToObj(seed ->
+                        () -> all.add(assertDoesNotThrow(() -> compare(seed), "seed=" + seed))));
+        var verdicts = all.stream().map(Findings::verdict).toList();
+        var counts = all.stream().map(Findings::distinct).toList();
+        assertTrue(
+                verdicts.containsAll(List.of("holds", "violated", "deadlock")), verdicts::toString);
+        assertTrue(Quantiles.median().compute(counts) >= 500, counts::toString);
+    }
+
+    private Findings compare(long seed) throws IOException, ClassNotFoundException {
+        var project = Files.createDirectory(folder.resolve("model-" + seed));
+        var file = Files.writeString(project.resolve("Generated.java"), RandomSource.of(seed));
+        var expected = reference(file, folder.resolve("classes-" + seed));
+        var instance = Loader.load(file.toString()).model().within(Map.of(), Optional.empty());
+        for (var mode : Optimizations.values()) {
+            var report =
+                    Agreement.check(instance, Plan.DEFAULT.withWorkers(1).withOptimizations(mode));
+            assertEquals(expected, Findings.of(report), () -> mode + ": " + report.verdict());
+        }
+        if (expected.property().isPresent()) {
+            var violations = Agreement.onAllViolations(instance, Plan.DEFAULT);
+            assertEquals(
+                    expected.length().orElseThrow(), violations.get(expected.property().get()));
+        }
+        return expected;
+    }
+
+    private Findings reference(Path source, Path classes)
+            throws IOException, ClassNotFoundException {
+        var errors = new ByteArrayOutputStream();
+        int status =
+                ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                errors,
+                                errors,
+                                "-proc:none",
+                                "-d",
+                                classes.toString(),
+                                source.toString());
+        assertEquals(0, status, () -> errors.toString(UTF_8));
+        try (var loader =
+                new URLClassLoader(
+                        new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            var model = Model.of(loader.loadClass("Generated"));
+            return ReferenceExplorer.explore(
+                    model.within(Map.of(), Optional.empty()), Plan.DEFAULT);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.ironwright.invariants.agreement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableSet;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Storage;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
+import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.RandomGossip;
+import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.model.Instance;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Compares each way of generating successors with the search that has no optimizations, and
+/// verifies that the random protocols really take each path.
+class SuccessorPathsTest {
+
+    private static final int SEEDS = 40;
+
+    /// How the successors of a state were generated.
+    private enum Path {
+        TABLES,
+        BITS,
+        DIRECT
+    }
+
+    /// @param paths the path of each new state, without repetitions
+    private record Run(Report report, List<Path> paths) {
+
+        boolean switches(Path from, Path to) {
+            return Collections.indexOfSubList(paths, List.of(from, to)) >= 0;
+        }
+    }
+
+    private static Run run(Instance instance, Plan plan) {
+        var tables = new Tables(instance, plan.optimizations());
+        var paths = new ArrayList<Path>();
+        var monitor = observed(new Claims(tables), tables, false, paths);
+        return new Run(
+                Explorer.explore(tables, monitor, plan, new Control(), Progress.Listener.SILENT),
+                paths);
+    }
+
+    private static Monitor observed(
+            Monitor monitor, Tables tables, boolean direct, List<Path> paths) {
+        InvocationHandler handler =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("admits")
+                            && arguments[0] instanceof Arrival state
+                            && state.before() != null) {
+                        var path =
+                                direct
+                                        ? Path.DIRECT
+                                        : tables.packetBits().isBits(state.state())
+                                                ? Path.BITS
+                                                : Path.TABLES;
+                        synchronized (paths) {
+                            if (paths.isEmpty() || paths.getLast() != path) {
+                                paths.add(path);
+                            }
+                        }
+                    }
+                    try {
+                        var result = method.invoke(monitor, arguments);
+                        return result instanceof Monitor other
+                                ? observed(other, tables, true, paths)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                };
+        return (Monitor)
+                Proxy.newProxyInstance(
+                        Monitor.class.getClassLoader(), new Class<?>[] {Monitor.class}, handler);
+    }
+
+    /// Omits the number of new states per action, which depends on the order of the search.
+    private static List<List<?>> coverage(Report report) {
+        return report.coverage().actions().stream()
+                .<List<?>>map(it -> List.of(it.action(), it.enabled(), it.skipped()))
+                .toList();
+    }
+
+    private static List<Run> compare(Instance instance, Plan plan, Optimizations mode) {
+        var expected =
+                run(instance, plan.withWorkers(1).withOptimizations(Optimizations.OFF)).report;
+        var spilling = plan.withWorkers(2).withStorage(Storage.DEFAULT.withRoom(0));
+        var runs =
+                Stream.of(plan.withWorkers(1), spilling)
+                        .map(it -> run(instance, it.withOptimizations(mode)))
+                        .toList();
+        for (var run : runs) {
+            assertEquals(Findings.of(expected), Findings.of(run.report));
+            assertEquals(expected.verdict(), run.report.verdict());
+            assertEquals(coverage(expected), coverage(run.report));
+            assertEquals(
+                    ImmutableSet.copyOf(expected.cells()), ImmutableSet.copyOf(run.report.cells()));
+            new Executions(instance).assertAllOf(run.report);
+        }
+        return runs;
+    }
+
+    private static List<Run> compare(LongStream seeds, Network network, Optimizations mode) {
+        var runs = new ConcurrentLinkedQueue<Run>();
+        Sweeps.inParallel(
+                seeds,
+                network,
+                (_, seed) -> {
+                    var instance = RandomProtocols.instance(seed, network);
+                    var plan = RandomProtocols.plan(seed).withSymmetry(Plan.Symmetry.OFF);
+                    runs.add(compare(instance, plan, mode).getFirst());
+                });
+        return List.copyOf(runs);
+    }
+
+    private static void assertAtLeast(int count, List<Run> runs, Predicate<Run> wanted) {
+        assertTrue(
+                runs.stream().filter(wanted).count() >= count,
+                () ->
+                        runs.stream()
+                                .map(run -> run.report.census().distinct() + " " + run.paths)
+                                .toList()
+                                .toString());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
+    void directEvaluationAgrees(Network network) {
+        var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.DIRECT);
+        assertAtLeast(SEEDS / 2, runs, run -> run.paths.contains(Path.DIRECT));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED"})
+    void switchingInMidSearchAgrees(Network network) {
+        var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.SWITCHING);
+        assertAtLeast(
+                SEEDS / 8,
+                runs,
+                run ->
+                        run.switches(Path.TABLES, Path.DIRECT)
+                                && run.switches(Path.DIRECT, Path.TABLES));
+    }
+
+    @Test
+    void packetBitsAgree() {
+        var runs =
+                IntStream.range(0, SEEDS)
+                        .mapToObj(RandomGossip::withMaskClaims)
+                        .flatMap(instance ->
+                                Stream.of(Optimizations.EAGER, Optimizations.SWITCHING)
+                                        .map(mode ->
+                                                compare(instance, RandomGossip.PLAN, mode)
+                                                        .getFirst()))
+                        .toList();
+        assertAtLeast(SEEDS / 2, runs, run -> run.switches(Path.TABLES, Path.BITS));
+        assertAtLeast(3, runs, run -> run.switches(Path.BITS, Path.TABLES));
+        assertAtLeast(3, runs, run -> run.switches(Path.BITS, Path.DIRECT));
+        assertAtLeast(
+                3,
+                runs,
+                run ->
+                        run.paths.contains(Path.BITS)
+                                && run.report.verdict() instanceof Verdict.Violated);
+    }
+
+    @Test
+    void packetBitsAgreeWithDefaultThresholds() {
+        var plan = RandomGossip.PLAN.withMaxDepth(11).withWorkers(2);
+        var exact =
+                run(
+                        RandomGossip.large(),
+                        plan.withStorage(Storage.DEFAULT.withIdentity(Storage.Identity.EXACT)));
+        var run = run(RandomGossip.large(), plan);
+        assertEquals(List.of(Path.TABLES), exact.paths);
+        assertTrue(run.switches(Path.TABLES, Path.BITS), run.paths::toString);
+        assertEquals(Findings.of(exact.report), Findings.of(run.report));
+        assertEquals(coverage(exact.report), coverage(run.report));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void everyPathAgreesOnHundredsOfProtocols(Network network) {
+        for (var mode :
+                List.of(Optimizations.EAGER, Optimizations.DIRECT, Optimizations.SWITCHING)) {
+            assertEquals(200, compare(Sweeps.smallProtocols(200, network), network, mode).size());
+        }
+    }
+}

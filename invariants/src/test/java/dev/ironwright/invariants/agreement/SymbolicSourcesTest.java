@@ -1,0 +1,55 @@
+package dev.ironwright.invariants.agreement;
+
+import static dev.ironwright.invariants.agreement.SymbolicAgreement.assertAgreement;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.fixtures.RandomSource;
+import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+
+/// Compares symbolic search with explicit search on models compiled from random source code.
+class SymbolicSourcesTest {
+    @Test
+    void generatedSourcesAgree() {
+        assertSourcesAgree(5);
+    }
+
+    @Tag("long")
+    @Test
+    void aThousandGeneratedSourcesAgree() {
+        assertSourcesAgree(1_000);
+    }
+
+    private static void assertSourcesAgree(int seeds) {
+        var verdicts = ConcurrentHashMap.<String>newKeySet();
+        Sweeps.inParallel(
+                LongStream.range(0, seeds),
+                Network.UNORDERED_DUPLICATING,
+                (_, seed) -> {
+                    var source = new SourceFile("Generated.java", RandomSource.of(seed));
+                    var instance =
+                            Loader.compile(List.of(source))
+                                    .model()
+                                    .within(Map.of(), Optional.empty());
+                    verdicts.add(
+                            assertAgreement(instance, Plan.DEFAULT, Long.MAX_VALUE)
+                                    .orElseThrow()
+                                    .verdict()
+                                    .label());
+                });
+        assertTrue(verdicts.containsAll(List.of("holds", "violated")), verdicts::toString);
+    }
+}
