@@ -1,6 +1,8 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.workbench.explore.steps.ExploredModel;
+import dev.ironwright.workbench.explore.tree.ExplorationSession;
+import dev.ironwright.workbench.explore.tree.VisitReplay;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;

@@ -6,6 +6,9 @@ import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ShortestPathViewModel.State;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.services.Exploration.Standing;
 import dev.ironwright.workbench.theme.Icons;
 

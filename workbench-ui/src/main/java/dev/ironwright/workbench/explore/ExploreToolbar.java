@@ -4,6 +4,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.services.Choosers;
 import dev.ironwright.workbench.services.Exploration.Aim;
 import dev.ironwright.workbench.services.LibraryEntry;

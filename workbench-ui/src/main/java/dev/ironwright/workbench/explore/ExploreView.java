@@ -4,6 +4,9 @@ import dev.ironwright.workbench.controls.DiagramChoice;
 import dev.ironwright.workbench.controls.DiagramChoice.Diagram;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.hosts.ChoicesView;
+import dev.ironwright.workbench.explore.hosts.HostsView;
+import dev.ironwright.workbench.explore.scenario.QuestionPane;
 import dev.ironwright.workbench.services.Choosers;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Palette;
@@ -64,7 +67,7 @@ public final class ExploreView extends StackPane {
         choices = new ChoicesView(model.choices());
         question = new QuestionPane(model.scenario().questions(), model.presentingProperty());
 
-        hosts = new HostsView(model, palette);
+        hosts = new HostsView(model.hosts(), palette);
         tabs = tabs();
         var top =
                 new VBox(

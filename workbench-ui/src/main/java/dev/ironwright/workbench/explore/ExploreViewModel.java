@@ -3,8 +3,14 @@ package dev.ironwright.workbench.explore;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.workbench.explore.hosts.Choice;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationSession;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.run.Subject;
@@ -296,7 +302,7 @@ public final class ExploreViewModel {
         job.drop();
     }
 
-    void step(Choice.Step step) {
+    private void step(Choice.Step step) {
         take(step.transition());
     }
 
@@ -318,8 +324,8 @@ public final class ExploreViewModel {
                 });
     }
 
-    public InterventionsViewModel interventions() {
-        return new InterventionsViewModel(this);
+    public HostsViewModel hosts() {
+        return new HostsViewModel(this);
     }
 
     /// Returns the subject of a search from the current state.

@@ -2,6 +2,8 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.diagram.Sequence;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;

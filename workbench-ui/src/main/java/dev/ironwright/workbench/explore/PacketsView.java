@@ -6,6 +6,7 @@ import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
+import dev.ironwright.workbench.explore.hosts.InFlight;
 import dev.ironwright.workbench.trace.model.Field;
 
 import javafx.geometry.Pos;
@@ -91,7 +92,7 @@ final class PacketsView extends ListView<InFlight> {
                     Buttons.icon(
                             Feather.TRASH_2,
                             "Drop this packet",
-                            () -> model.interventions().drop(packet.packet()));
+                            () -> model.hosts().drop(packet.packet()));
             var hands = new HBox(2, deliver(packet, instance), drop);
             hands.setAlignment(Pos.CENTER_RIGHT);
             hands.setMinWidth(USE_PREF_SIZE);

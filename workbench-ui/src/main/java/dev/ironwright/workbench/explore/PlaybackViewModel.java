@@ -1,8 +1,10 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
 import dev.ironwright.workbench.explore.steps.Scheduler;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 

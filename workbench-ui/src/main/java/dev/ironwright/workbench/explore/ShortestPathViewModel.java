@@ -6,6 +6,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Exploration.Aim;
 import dev.ironwright.workbench.services.Threads;

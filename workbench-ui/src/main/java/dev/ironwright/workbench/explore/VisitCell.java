@@ -5,6 +5,7 @@ import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.services.Exploration.Standing;
 import dev.ironwright.workbench.theme.Icons;
 

@@ -2,6 +2,8 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;

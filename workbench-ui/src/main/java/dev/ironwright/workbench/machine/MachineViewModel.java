@@ -10,8 +10,6 @@ import dev.ironwright.invariants.report.machine.TracePath;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -23,7 +21,7 @@ import java.util.Optional;
 public final class MachineViewModel {
 
     private final BackgroundJob<Void> job;
-    private final ReadOnlyBooleanWrapper working = new ReadOnlyBooleanWrapper();
+
     private final ReadOnlyObjectWrapper<List<String>> subjects =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<ShownMachine>> drawn =
@@ -37,15 +35,11 @@ public final class MachineViewModel {
     private String model = "";
     private int selected;
     private int watchers;
+    private boolean working;
 
     public MachineViewModel(Threads threads) {
         job = new BackgroundJob<>(threads);
         drawn.subscribe(this::light);
-    }
-
-    /// True while tables are read or a graph is laid out.
-    public ReadOnlyBooleanProperty workingProperty() {
-        return working.getReadOnlyProperty();
     }
 
     /// Whose state machines there are; see [Machines#subjects].
@@ -69,7 +63,7 @@ public final class MachineViewModel {
         report = searched;
         machines = Optional.empty();
         job.drop();
-        working.set(false);
+        working = false;
         subjects.set(List.of());
         drawn.set(Optional.empty());
         read();
@@ -94,7 +88,7 @@ public final class MachineViewModel {
     }
 
     private void read() {
-        if (watchers <= 0 || machines.isPresent() || working.get() || report.isEmpty()) {
+        if (watchers <= 0 || machines.isPresent() || working || report.isEmpty()) {
             return;
         }
         var searched = report.get();
@@ -136,11 +130,11 @@ public final class MachineViewModel {
     }
 
     private void ask(Threads.Task<Runnable> task) {
-        working.set(true);
+        working = true;
         job.start(
                 task,
                 update -> {
-                    working.set(false);
+                    working = false;
                     update.run();
                 });
     }

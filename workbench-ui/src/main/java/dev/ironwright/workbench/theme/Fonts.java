@@ -20,7 +20,6 @@ public final class Fonts {
                     "jetbrains_mono/JetBrainsMono-Italic.ttf");
 
     public static final String TEXT = "Inter";
-    public static final String MONO = "JetBrains Mono";
 
     private Fonts() {}
 
@@ -42,10 +41,5 @@ public final class Fonts {
     /// As above, standing out.
     public static Font strong(double size) {
         return Font.font(TEXT, FontWeight.SEMI_BOLD, size);
-    }
-
-    /// The font of values in drawings.
-    public static Font mono(double size) {
-        return Font.font(MONO, size);
     }
 }

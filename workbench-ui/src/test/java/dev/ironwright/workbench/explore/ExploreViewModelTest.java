@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.report.diagram.Sequence;
-import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.Choice;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;

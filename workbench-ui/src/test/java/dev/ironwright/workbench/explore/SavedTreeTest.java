@@ -12,6 +12,8 @@ import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.questions.QuestionsViewModel;
@@ -104,21 +106,21 @@ class SavedTreeTest {
         switch (random.nextInt(16)) {
             case 0 -> explore.back();
             case 1 ->
-                    explore.interventions()
-                            .change(it ->
+                    explore.hosts()
+                            .intervene(it ->
                                     it.stopped().isEmpty()
                                             ? it.togglingStopped(host)
                                             : Interventions.NONE);
             case 2 ->
-                    explore.interventions()
-                            .change(it ->
+                    explore.hosts()
+                            .intervene(it ->
                                     it.isolated().isEmpty()
                                             ? it.togglingIsolated(host)
                                             : Interventions.NONE);
             case 3 ->
                     now.inFlight().stream()
                             .findFirst()
-                            .ifPresent(it -> explore.interventions().drop(it.packet()));
+                            .ifPresent(it -> explore.hosts().drop(it.packet()));
             case 4 -> explore.scenario().note("first line\n#@ here\n\nlast line");
             case 5 -> explore.go(here.way().get(Math.max(0, here.depth() - 3)));
             case 6, 7 -> explore.playback().deliverAll();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.cluster.ClusterViewModel.Phase;
-import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
 import dev.ironwright.workbench.services.ServerCluster.Server;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.StepRow;

@@ -136,13 +136,20 @@ class EditorWindowTest {
         caret(window, "Protocol<Relay.Bounds> {", "");
         window.press(KeyCode.ENTER);
         window.press(KeyCode.ENTER);
-        Fx.pulses(10); // The colours follow.
+        // Once the new comment is highlighted, the error markers have been redrawn too.
+        type(window, "// moved");
+        window.until("the highlighted comment", () -> isHighlightedAsComment(window, "// moved"));
         assertEquals(marks, Fx.call(() -> marked(window)));
         window.picture("89-mistake-after-an-edit");
         paste(window, "RIGHT; wrong\n", "RIGHT\n");
     }
 
-    /// The text that is underlined as wrong.
+    private static boolean isHighlightedAsComment(OpenWindow window, String text) {
+        var area = (CodeArea) window.node(EDITOR);
+        return area.getStyleOfChar(area.getText().indexOf(text)).contains("java-comment");
+    }
+
+    /// Returns the text that is underlined as an error.
     private static String marked(OpenWindow window) {
         var area = (CodeArea) window.node(EDITOR);
         var found = new StringBuilder();

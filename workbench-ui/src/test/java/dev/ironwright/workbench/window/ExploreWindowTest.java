@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.explore.Choice;
-import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
-import dev.ironwright.workbench.explore.ExplorationNode;
-import dev.ironwright.workbench.explore.ExplorationTree;
 import dev.ironwright.workbench.explore.ShortestPathViewModel;
+import dev.ironwright.workbench.explore.hosts.Choice;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.Exploration.Aim;
 import dev.ironwright.workbench.source.ModelState;
@@ -203,10 +203,19 @@ class ExploreWindowTest {
             explore(window, "paxos");
             scenario(window, "paxos/duelling-proposers");
             window.picture("29-scenario");
-            while (current(window).notes().isEmpty() || current(window).depth() == 0) {
+            assertEquals(List.of("proposer0 starts ballot 1."), current(window).notes());
+            assertEquals(19, visits(window).path().size());
+
+            for (int depth = 1; depth <= 5; depth++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
                 settle(window);
+                assertEquals(depth, current(window).depth());
             }
+
+            var note =
+                    "Before proposer0 proposes, the same acceptors promise ballot 2 to proposer1.";
+            assertEquals(List.of(note), current(window).notes());
+            assertEquals(note, window.text(".standing-note > .label"));
             window.picture("30-scenario-step", 1440, 900);
         }
     }
@@ -221,6 +230,10 @@ class ExploreWindowTest {
                 explore.go(explore.visits().orElseThrow().path().getLast());
             });
             settle(window);
+            assertEquals(
+                    current(window).state().hosts().size(),
+                    Fx.call(() -> window.all(".host-card").size()));
+            assertEquals(List.of(), current(window).standing().orElseThrow().broken());
             window.picture("32-view-change");
             Fx.run(() -> window.appearance().toggle());
             window.picture("33-view-change-dark", 2560, 1440);

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.model.BoundsType;
-import dev.ironwright.workbench.explore.Choice;
+import dev.ironwright.workbench.explore.hosts.Choice;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.detail.CodeSpot;
 import dev.ironwright.workbench.trace.model.StateCard;

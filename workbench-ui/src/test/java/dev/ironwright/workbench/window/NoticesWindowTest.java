@@ -19,6 +19,9 @@ class NoticesWindowTest {
             window.click(".start-title");
             var page = Fx.call(() -> Nodes.box(window.node(".start-page")));
             Fx.run(() -> notices.fault(new IllegalStateException("The disk is full. ".repeat(9))));
+            // Hovering first stops the clock, so the next notice cannot expire on a slow machine.
+            window.click(".notice-fault > .label");
+            window.await(notices.pausedProperty(), paused -> paused);
             Fx.run(() -> notices.tell("Saved"));
             window.click(".notice-information > .label");
             window.picture("notices");
@@ -27,11 +30,12 @@ class NoticesWindowTest {
             assertEquals(page, Fx.call(() -> Nodes.box(window.node(".start-page"))));
 
             Fx.run(() -> notices.tell("Saved"));
-            Fx.pulses(2);
+            window.await(notices.pausedProperty(), paused -> paused);
             Fx.run(() -> notices.elapse(Duration.ofHours(1)));
             assertTrue(Fx.call(() -> window.shows(".notice-information")));
 
             window.click(".start-title");
+            window.await(notices.pausedProperty(), paused -> !paused);
             // The window's own clock must supply the rest.
             Fx.run(() -> notices.elapse(Duration.ofMillis(5500)));
             window.until("the notice to expire", () -> !window.shows(".notice-information"));

@@ -185,7 +185,7 @@ class WindowTest {
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             System.gc();
             Fx.run(() -> window.notices().fault(new IllegalStateException("out of paper")));
-            Fx.pulses(2);
+            window.until("the notice", () -> window.shows(".notice-fault"));
             var holds =
                     "lock · Holds: all 11 states within the bounds satisfy 8 claims,"
                             + " and 2 goals are met.";
@@ -203,6 +203,8 @@ class WindowTest {
             open(window, "philosophers");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
+            var lanes = window.model().trace().sequenceProperty().get().lanes();
+            assertTrue(lanes.stream().anyMatch(it -> it.name().equals("shared")), lanes::toString);
             window.picture("15-shared");
         }
     }
@@ -237,6 +239,8 @@ class WindowTest {
             Fx.run(() -> window.model().open(file.toString()));
             window.await(
                     window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
+            window.until("the list of problems", () -> window.shows(".problem-place"));
+            assertTrue(window.text(".problem-place").startsWith("Broken.java:"));
             window.picture("10-errors");
             Fx.run(() -> window.appearance().toggle());
             window.picture("11-errors-dark");

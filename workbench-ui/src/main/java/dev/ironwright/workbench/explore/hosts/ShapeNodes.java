@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.protocols.Shape;

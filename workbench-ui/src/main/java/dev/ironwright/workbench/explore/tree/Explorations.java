@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.workbench.explore.steps.Interventions;
 
@@ -10,24 +10,24 @@ import java.util.Optional;
 
 /// Holds the window's interactive explorations and their shared undo history of steps, jumps,
 /// removals and switches between explorations.
-final class Explorations {
+public final class Explorations {
 
     /// An exploration and a position in its tree.
-    record Place(ExplorationSession session, ExplorationNode visit) {
+    public record Place(ExplorationSession session, ExplorationNode visit) {
         private boolean is(Place other) {
             return visit == other.visit;
         }
     }
 
     /// A change to an exploration other than a move.
-    interface Edit {
+    public interface Edit {
         void undo();
 
         void redo();
     }
 
     /// A change to the interventions in a state.
-    record Intervention(ExplorationNode visit, Interventions before, Interventions after)
+    public record Intervention(ExplorationNode visit, Interventions before, Interventions after)
             implements Edit {
         @Override
         public void undo() {
@@ -54,7 +54,7 @@ final class Explorations {
     private Optional<Place> left = Optional.empty();
 
     /// Notes where one stands. Stepping back undoes a step.
-    void stand(Place now) {
+    public void stand(Place now) {
         var before = here.filter(it -> !it.is(now));
         here = Optional.of(now);
         left = before.filter(it -> !it.session().is(now.session()) && worthKeeping(it.session()));
@@ -97,14 +97,14 @@ final class Explorations {
     }
 
     /// Records an edit, and the position after it.
-    void edited(Edit edit, Place now) {
+    public void edited(Edit edit, Place now) {
         here.ifPresent(from -> done.push(new Change(from, now, Optional.of(edit))));
         undone.clear();
         here = Optional.of(now);
     }
 
     /// Where one stood before the last change; empty when there is none to undo.
-    Optional<Place> undo() {
+    public Optional<Place> undo() {
         var last = Optional.ofNullable(done.poll());
         last.ifPresent(change -> {
             undone.push(change);
@@ -115,7 +115,7 @@ final class Explorations {
     }
 
     /// Where one stood before the last change was undone; empty when none was.
-    Optional<Place> redo() {
+    public Optional<Place> redo() {
         var last = Optional.ofNullable(undone.poll());
         last.ifPresent(change -> {
             done.push(change);
@@ -125,26 +125,26 @@ final class Explorations {
         return last.map(Change::to);
     }
 
-    boolean canUndo() {
+    public boolean canUndo() {
         return !done.isEmpty();
     }
 
-    boolean canRedo() {
+    public boolean canRedo() {
         return !undone.isEmpty();
     }
 
     /// Where one stands, or stood before something was begun that failed.
-    Optional<Place> here() {
+    public Optional<Place> here() {
         return here;
     }
 
     /// Where one stood in another exploration just before; empty once one has gone on.
-    Optional<Place> left() {
+    public Optional<Place> left() {
         return left;
     }
 
     /// Every exploration in which something was visited, the newest first, each with where one stood.
-    List<Place> all() {
+    public List<Place> all() {
         return all.reversed().stream()
                 .map(each -> new Place(each, each.visits().current()))
                 .toList();

@@ -1,10 +1,11 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.run.Subject;
 
 import java.util.ArrayList;
@@ -13,14 +14,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A loaded scenario, its model and the result of replaying it.
-record OpenedScenario(
+public record OpenedScenario(
         Scenario scenario,
         Subject subject,
         ExploredModel model,
         List<GlobalState> initial,
         ReplayResult replayed) {
 
-    OpenedScenario {
+    public OpenedScenario {
         initial = List.copyOf(initial);
     }
 

@@ -1,7 +1,9 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.workbench.explore.steps.Position;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.services.BackgroundJob;
 
 import javafx.beans.binding.Bindings;
@@ -51,7 +53,7 @@ public final class ChoicesViewModel {
     private final ReadOnlyObjectWrapper<Optional<HostScene>> scene =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    ChoicesViewModel(Consumer<Choice.Step> take) {
+    public ChoicesViewModel(Consumer<Choice.Step> take) {
         this.take = take;
         usefulPackets =
                 Bindings.createObjectBinding(
@@ -64,7 +66,7 @@ public final class ChoicesViewModel {
     }
 
     /// Loads the enabled steps, then the disabled ones, which can be far more numerous.
-    void load(
+    public void load(
             BackgroundJob<?> job,
             ExplorationSession now,
             boolean confined,
@@ -115,7 +117,7 @@ public final class ChoicesViewModel {
     }
 
     /// Returns the steps of the current state, once they are loaded.
-    Optional<Situation> situation() {
+    public Optional<Situation> situation() {
         return shown.get().filter(_ -> knowing.get() != Knowing.WAITING).map(StepList::situation);
     }
 
@@ -189,18 +191,18 @@ public final class ChoicesViewModel {
     }
 
     /// True when what is shown can be done on this visit.
-    boolean belongTo(ExplorationNode node) {
+    public boolean belongTo(ExplorationNode node) {
         return shown.get().filter(it -> it.visit() == node).isPresent()
                 && knowing.get() != Knowing.WAITING;
     }
 
-    void fail() {
+    public void fail() {
         shown.set(Optional.empty());
         scene.set(Optional.empty());
         knowing.set(Knowing.FAILED);
     }
 
-    void clear() {
+    public void clear() {
         scene.set(Optional.empty());
         shown.set(Optional.empty());
         knowing.set(Knowing.NOTHING);

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Trigger;
@@ -31,13 +31,13 @@ import java.util.stream.Collectors;
 final class HostCard extends VBox {
     private static final int MAX_BUTTONS = 3;
 
-    private final ExploreViewModel model;
+    private final HostControls model;
     private final HostMenus menus;
     private final Interventions interventions;
 
     /// @param acted whether the host took the last step
     HostCard(
-            ExploreViewModel model,
+            HostControls model,
             HostScene.Card card,
             Interventions interventions,
             ShapeNodes shapes,
@@ -59,7 +59,7 @@ final class HostCard extends VBox {
             label.setMaxWidth(Double.MAX_VALUE);
             controls.getChildren().add(label);
         }
-        if (model.scenario().questions().question().isEmpty()) {
+        if (model.allowsSteps()) {
             controls.getStyleClass().add("host-controls");
         }
         getChildren().addAll(head(card, acted), controls, picture);
@@ -107,25 +107,21 @@ final class HostCard extends VBox {
         var head = new HBox(name, Panes.spacer());
         head.setAlignment(Pos.CENTER_LEFT);
         card.host()
-                .filter(_ -> model.scenario().questions().question().isEmpty())
+                .filter(_ -> model.allowsSteps())
                 .ifPresent(host -> {
                     boolean isolated = interventions.isolated().contains(host);
                     var isolate =
                             Buttons.icon(
                                     isolated ? Feather.WIFI : Feather.WIFI_OFF,
                                     (isolated ? "Reconnect " : "Isolate ") + host,
-                                    () ->
-                                            model.interventions()
-                                                    .change(it -> it.togglingIsolated(host)));
+                                    () -> model.intervene(it -> it.togglingIsolated(host)));
                     isolate.getStyleClass().add("host-isolate");
                     boolean stopped = interventions.stopped().contains(host);
                     var stop =
                             Buttons.icon(
                                     stopped ? Feather.PLAY : Feather.POWER,
                                     (stopped ? "Resume " : "Stop ") + host,
-                                    () ->
-                                            model.interventions()
-                                                    .change(it -> it.togglingStopped(host)));
+                                    () -> model.intervene(it -> it.togglingStopped(host)));
                     stop.getStyleClass().add("host-stop");
                     head.getChildren().addAll(isolate, stop);
                 });
@@ -134,20 +130,13 @@ final class HostCard extends VBox {
 
     /// Offers the timeout, and the enabled actions that do not happen automatically.
     private FlowPane buttons(HostScene.Card card) {
-        var steps =
-                model.scenario().questions().question().isEmpty()
-                        ? menus.steps(card)
-                        : List.<Choice.Step>of();
+        var steps = model.allowsSteps() ? menus.steps(card) : List.<Choice.Step>of();
         var buttons = new FlowPane(4, 3);
         if (steps.stream().anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
             var host = card.host();
             host.ifPresent(it ->
                     buttons.getChildren()
-                            .add(
-                                    button(
-                                            "Timeout",
-                                            "host-timeout",
-                                            _ -> model.playback().fireTimeout(it))));
+                            .add(button("Timeout", "host-timeout", _ -> model.fireTimeout(it))));
         }
         steps.stream()
                 .filter(it -> it.offer().trigger() == Trigger.MANUAL)
@@ -179,11 +168,12 @@ final class HostCard extends VBox {
         var first = steps.getFirst();
         var last = steps.getLast();
         if (steps.size() == 1) {
-            model.step(first);
+            model.choices().take(first);
         } else if (steps.size() == 2
                 && first.offer().beyond() != last.offer().beyond()
                 && first.title().equals(last.title())) {
-            model.step(last.offer().sent().size() > first.offer().sent().size() ? last : first);
+            model.choices()
+                    .take(last.offer().sent().size() > first.offer().sent().size() ? last : first);
         } else {
             menus.ofSteps(steps).show(button, Side.BOTTOM, 0, 0);
         }

@@ -1,9 +1,9 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -24,12 +24,12 @@ import java.util.List;
 
 /// The Explore page's action list. A click or Enter takes a step; disabled actions are greyed
 /// out.
-final class ChoicesView extends VBox {
+public final class ChoicesView extends VBox {
 
     private final ChoicesViewModel model;
     private final ListView<Choice> list = new ListView<>();
 
-    ChoicesView(ChoicesViewModel model) {
+    public ChoicesView(ChoicesViewModel model) {
         this.model = model;
         getStyleClass().add("choices");
         list.getStyleClass().add("choice-list");
@@ -48,7 +48,7 @@ final class ChoicesView extends VBox {
     }
 
     /// Takes the focus, so that the arrow keys choose at once.
-    void focus() {
+    public void focus() {
         list.requestFocus();
     }
 

@@ -1,7 +1,8 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.List;
 

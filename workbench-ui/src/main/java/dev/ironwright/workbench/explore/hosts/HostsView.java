@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.workbench.explore.steps.Offer;
 import dev.ironwright.workbench.theme.Palette;
@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The host view: all hosts side by side, with the packets in flight below their destinations.
-final class HostsView extends ScrollPane {
+public final class HostsView extends ScrollPane {
     private static final double MIN_CARD_WIDTH = 124;
     private static final double MAX_CARD_WIDTH = 340;
     private static final double GAP = 8;
 
-    private final ExploreViewModel model;
+    private final HostControls model;
     private final ObservableValue<Palette> palette;
     private final GridPane grid = new GridPane();
 
-    HostsView(ExploreViewModel model, ObservableValue<Palette> palette) {
+    public HostsView(HostControls model, ObservableValue<Palette> palette) {
         this.model = model;
         this.palette = palette;
         getStyleClass().add("hosts");
@@ -55,7 +55,7 @@ final class HostsView extends ScrollPane {
     }
 
     private void show(HostScene scene) {
-        var here = model.visits().orElseThrow().current();
+        var here = model.current();
         var actor = here.transition().flatMap(it -> new Offer(it, false).host());
         var shapes = ShapeNodes.of(palette.getValue());
         var hosts = scene.cards().stream().map(HostScene.Card::host).toList();

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
@@ -8,6 +8,7 @@ import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.trace.model.Field;
 
 import java.util.ArrayList;

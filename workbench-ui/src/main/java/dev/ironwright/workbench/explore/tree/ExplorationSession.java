@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
@@ -10,20 +10,20 @@ import dev.ironwright.workbench.services.Exploration.Standing;
 import java.util.List;
 
 /// One interactive exploration: the model instance, its initial states and the visited states.
-record ExplorationSession(
+public record ExplorationSession(
         Subject subject, ExploredModel model, List<GlobalState> initial, ExplorationTree visits) {
 
-    ExplorationSession {
+    public ExplorationSession {
         initial = List.copyOf(initial);
     }
 
     /// Evaluates the claims in a visited state. Runs model code.
-    Standing standing(ExplorationNode node) {
+    public Standing standing(ExplorationNode node) {
         return model.exploration(node.beyond()).standing(node.lastStep());
     }
 
     /// Returns the subject of a search from the current state, with the bounds that apply there.
-    Subject searchFromCurrent(Plan plan) {
+    public Subject searchFromCurrent(Plan plan) {
         var here = visits.current();
         var loaded = subject.model();
         var named =
@@ -40,13 +40,13 @@ record ExplorationSession(
     }
 
     /// Returns true if the traces of a search belong in this tree.
-    boolean includes(Subject search) {
+    public boolean includes(Subject search) {
         return subject.equals(search)
                 || subject.model().model().equals(search.model().model())
                         && search.after().filter(visits::contains).isPresent();
     }
 
-    boolean is(ExplorationSession other) {
+    public boolean is(ExplorationSession other) {
         return visits == other.visits;
     }
 }

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.explore.steps.Offer;

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import atlantafx.base.theme.Styles;
 
@@ -28,8 +28,7 @@ import java.util.Objects;
 final class PacketStack extends VBox {
     private static final int MAX_SHOWN = 4;
 
-    PacketStack(
-            ExploreViewModel model, List<Situation.Flight> flights, Map<Packet<?>, Shape> labels) {
+    PacketStack(HostControls model, List<Situation.Flight> flights, Map<Packet<?>, Shape> labels) {
         super(2);
         setMinWidth(0);
         var menus = new HostMenus(model);
@@ -57,7 +56,7 @@ final class PacketStack extends VBox {
         }
     }
 
-    private static HBox chip(ExploreViewModel model, Situation.Flight flight, String label) {
+    private static HBox chip(HostControls model, Situation.Flight flight, String label) {
         var menus = new HostMenus(model);
         boolean waits = flight.deliveries().isEmpty();
         var deliver =
@@ -85,9 +84,9 @@ final class PacketStack extends VBox {
                 Buttons.icon(
                         Feather.X,
                         "Drop " + HostMenus.describe(flight),
-                        () -> model.interventions().drop(flight.packet()));
+                        () -> model.drop(flight.packet()));
         drop.getStyleClass().add("packet-drop");
-        Panes.show(drop, model.scenario().questions().question().isEmpty());
+        Panes.show(drop, model.allowsSteps());
         var chip = new HBox(deliver, drop);
         chip.setAlignment(Pos.CENTER_LEFT);
         chip.getStyleClass().add("packet-chip");

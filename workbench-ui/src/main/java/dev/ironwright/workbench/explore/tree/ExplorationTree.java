@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
@@ -17,7 +17,7 @@ public final class ExplorationTree {
     private final List<ExplorationNode> roots = new ArrayList<>();
     private ExplorationNode current;
 
-    ExplorationTree(GlobalState initial) {
+    public ExplorationTree(GlobalState initial) {
         current = ExplorationNode.root(initial);
         roots.add(current);
     }
@@ -46,7 +46,7 @@ public final class ExplorationTree {
     }
 
     /// Every visit, each after the one that led to it.
-    List<ExplorationNode> all() {
+    public List<ExplorationNode> all() {
         var all = new ArrayList<>(roots);
         for (int i = 0; i < all.size(); i++) {
             all.addAll(all.get(i).children());
@@ -54,12 +54,12 @@ public final class ExplorationTree {
         return all;
     }
 
-    void go(ExplorationNode node) {
+    public void go(ExplorationNode node) {
         node.take();
         current = node;
     }
 
-    void step(Offer step) {
+    public void step(Offer step) {
         go(current.child(step.transition(), step.beyond()));
         current.intervene(current.inherited());
     }
@@ -71,16 +71,16 @@ public final class ExplorationTree {
                         node.depth() == trace.transitions().size() && node.trace().equals(trace));
     }
 
-    void back() {
+    public void back() {
         current.parent().ifPresent(this::go);
     }
 
-    void forward() {
+    public void forward() {
         current.recent().ifPresent(this::go);
     }
 
     /// A removed subtree and its former position, retained for undo.
-    record Removed(
+    public record Removed(
             ExplorationTree from,
             ExplorationNode parent,
             ExplorationNode branch,
@@ -101,7 +101,7 @@ public final class ExplorationTree {
     /// Removes a visit and all that was visited from it. Who stands there goes back to before it.
     ///
     /// @return empty for an initial state, which stays
-    Optional<Removed> remove(ExplorationNode branch) {
+    public Optional<Removed> remove(ExplorationNode branch) {
         return branch.parent()
                 .map(parent -> {
                     if (current.way().contains(branch)) {
@@ -113,7 +113,7 @@ public final class ExplorationTree {
     }
 
     /// Moves to an initial state, adding it as a root if necessary.
-    void begin(GlobalState initial) {
+    public void begin(GlobalState initial) {
         go(
                 roots.stream()
                         .filter(root -> root.state().equals(initial))
@@ -126,12 +126,12 @@ public final class ExplorationTree {
     }
 
     /// Adds a trace to the tree, moves to its start and returns its nodes.
-    List<ExplorationNode> follow(Trace trace) {
+    public List<ExplorationNode> follow(Trace trace) {
         return follow(trace, Integer.MAX_VALUE);
     }
 
     /// Like [#follow(Trace)], for a trace that leaves the checked bounds after some steps.
-    List<ExplorationNode> follow(Trace trace, int stepsWithinBounds) {
+    public List<ExplorationNode> follow(Trace trace, int stepsWithinBounds) {
         begin(trace.initial());
         var way = new ArrayList<ExplorationNode>();
         var at = current;

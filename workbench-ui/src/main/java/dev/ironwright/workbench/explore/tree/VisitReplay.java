@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.tree;
 
 import com.google.common.collect.Sets;
 
@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 
 /// Replays an exploration tree against an edited model, recording why any step is no longer
 /// enabled. Values are compared structurally because each model version has its own classes.
-final class VisitReplay {
+public final class VisitReplay {
 
     private final Instance old;
     private final Instance next;
     private final ExploredModel model;
     private final Map<ExplorationNode, ExplorationNode> followed = new HashMap<>();
 
-    VisitReplay(Instance old, ExploredModel model) {
+    public VisitReplay(Instance old, ExploredModel model) {
         this.old = old;
         this.model = model;
         next = model.instance(false);
@@ -41,7 +41,7 @@ final class VisitReplay {
     /// The same visits, standing on the same one or, where it is no longer reached, on the last before it.
     ///
     /// @param initial the initial states of the new version; at least one
-    ExplorationTree replay(ExplorationTree visits, List<GlobalState> initial) {
+    public ExplorationTree replay(ExplorationTree visits, List<GlobalState> initial) {
         var tree = new ExplorationTree(nearest(visits.roots().getFirst().state(), initial));
         for (var root : visits.roots()) {
             tree.begin(nearest(root.state(), initial));

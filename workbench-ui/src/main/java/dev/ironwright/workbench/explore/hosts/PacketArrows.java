@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import javafx.scene.layout.Region;
 import javafx.scene.shape.CubicCurve;

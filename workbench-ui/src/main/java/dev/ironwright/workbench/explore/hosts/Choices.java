@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
@@ -9,6 +9,7 @@ import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.explore.steps.Offer;
 import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.trace.model.Field;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.StepRow;

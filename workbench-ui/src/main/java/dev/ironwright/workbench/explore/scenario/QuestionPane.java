@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.scenario;
 
 import atlantafx.base.theme.Styles;
 
@@ -22,7 +22,7 @@ import java.util.ArrayList;
 
 /// Shows a scenario's current quiz question and the steps before it, in place of the action
 /// list.
-final class QuestionPane extends VBox {
+public final class QuestionPane extends VBox {
 
     private final ScenarioQuestions model;
     private final Label number = Panes.heading("");
@@ -32,7 +32,7 @@ final class QuestionPane extends VBox {
     private final TextField answer = new TextField();
 
     /// @param presenting whether to offer a button that reveals the answer
-    QuestionPane(ScenarioQuestions model, ObservableValue<Boolean> presenting) {
+    public QuestionPane(ScenarioQuestions model, ObservableValue<Boolean> presenting) {
         this.model = model;
         getStyleClass().add("question-pane");
         var head = new HBox(number);

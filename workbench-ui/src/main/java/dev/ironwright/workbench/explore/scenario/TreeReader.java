@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.scenario;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Sets;
@@ -8,6 +8,8 @@ import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.At;
 import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Builds the exploration tree of a scenario, including the comments that [TreeWriter] adds. Runs model code.
-final class TreeReader {
+public final class TreeReader {
     private final OpenedScenario opened;
     private final ExplorationTree tree;
     private final Set<ExplorationNode> added = new HashSet<>();
@@ -30,14 +32,14 @@ final class TreeReader {
     }
 
     /// Returns empty if the initial state is hidden by a question, or does not exist.
-    static Optional<ExplorationTree> read(OpenedScenario opened) {
+    public static Optional<ExplorationTree> read(OpenedScenario opened) {
         return opened.replayed()
                 .trace()
                 .map(trace -> new TreeReader(opened, new ExplorationTree(trace.initial())).read());
     }
 
     /// Adds the states that an answer has unlocked to a tree. Runs no model code.
-    static void extend(OpenedScenario opened, ExplorationTree tree) {
+    public static void extend(OpenedScenario opened, ExplorationTree tree) {
         var reader = new TreeReader(opened, tree);
         reader.added.addAll(tree.all());
         reader.addMainPath();

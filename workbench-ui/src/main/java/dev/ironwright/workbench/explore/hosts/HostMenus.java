@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Builds the menus of the host view, which list what a host or packet can do and why it cannot do more.
-record HostMenus(ExploreViewModel model) {
+record HostMenus(HostControls model) {
     private static final int MAX_ITEMS = 14;
     private static final int MAX_LENGTH = 90;
 
@@ -39,19 +39,14 @@ record HostMenus(ExploreViewModel model) {
                     controls.add(
                             item(
                                     now.stopped().contains(host) ? "Resume" : "Stop",
-                                    () ->
-                                            model.interventions()
-                                                    .change(it -> it.togglingStopped(host))));
+                                    () -> model.intervene(it -> it.togglingStopped(host))));
                     controls.add(
                             item(
                                     now.isolated().contains(host) ? "Reconnect" : "Isolate",
-                                    () ->
-                                            model.interventions()
-                                                    .change(it -> it.togglingIsolated(host))));
+                                    () -> model.intervene(it -> it.togglingIsolated(host))));
                     if (steps(card).stream()
                             .anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
-                        controls.add(
-                                item("Fire timeout", () -> model.playback().fireTimeout(host)));
+                        controls.add(item("Fire timeout", () -> model.fireTimeout(host)));
                     }
                     if (now.dropped().stream()
                             .anyMatch(packet -> packet.destination().equals(host))) {
@@ -59,11 +54,10 @@ record HostMenus(ExploreViewModel model) {
                                 item(
                                         "Restore dropped packets",
                                         () ->
-                                                model.interventions()
-                                                        .change(it ->
-                                                                it.restoring(packet ->
-                                                                        packet.destination()
-                                                                                .equals(host)))));
+                                                model.intervene(it ->
+                                                        it.restoring(packet ->
+                                                                packet.destination()
+                                                                        .equals(host)))));
                     }
                 });
         var refused =
@@ -125,7 +119,7 @@ record HostMenus(ExploreViewModel model) {
                             .findFirst();
             items.add(note("Cannot be delivered: " + reason.orElse(flight.obstacle())));
         }
-        items.add(item("Drop", () -> model.interventions().drop(flight.packet())));
+        items.add(item("Drop", () -> model.drop(flight.packet())));
         return items;
     }
 
@@ -136,7 +130,7 @@ record HostMenus(ExploreViewModel model) {
                             step.twin()
                                     ? step.effect()
                                     : step.detail().lines().findFirst().orElse("");
-                    return item(step.title() + "   " + detail, () -> model.step(step));
+                    return item(step.title() + "   " + detail, () -> model.choices().take(step));
                 })
                 .toList();
     }

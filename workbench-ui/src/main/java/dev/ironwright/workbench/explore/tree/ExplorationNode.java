@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.tree;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
@@ -71,12 +71,12 @@ public final class ExplorationNode {
         return interventions;
     }
 
-    void intervene(Interventions now) {
+    public void intervene(Interventions now) {
         interventions = now;
     }
 
     /// Returns the interventions that carry over from the previous state.
-    Interventions inherited() {
+    public Interventions inherited() {
         return parent.flatMap(before -> transition.map(it -> before.interventions.after(it.step())))
                 .orElse(Interventions.NONE);
     }
@@ -103,7 +103,7 @@ public final class ExplorationNode {
         return Collections.unmodifiableList(lost);
     }
 
-    void lose(String what) {
+    public void lose(String what) {
         lost.add(what);
     }
 
@@ -113,7 +113,7 @@ public final class ExplorationNode {
     }
 
     /// True when a claim is known to be false here.
-    boolean broken() {
+    public boolean broken() {
         return standing.filter(it -> !it.broken().isEmpty()).isPresent();
     }
 
@@ -123,21 +123,21 @@ public final class ExplorationNode {
     }
 
     /// The most recently visited child.
-    Optional<ExplorationNode> recent() {
+    public Optional<ExplorationNode> recent() {
         return recent;
     }
 
-    void stand(Standing found) {
+    public void stand(Standing found) {
         standing = Optional.of(found);
     }
 
-    void remark(Line line) {
+    public void remark(Line line) {
         if (!remarks.contains(line)) {
             remarks.add(line);
         }
     }
 
-    void forgetNotes() {
+    public void forgetNotes() {
         remarks.removeIf(Line.Note.class::isInstance);
     }
 

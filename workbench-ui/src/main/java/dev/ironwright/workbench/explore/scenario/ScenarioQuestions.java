@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Line;
@@ -6,6 +6,7 @@ import dev.ironwright.invariants.scenario.Replay;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -33,12 +34,12 @@ public final class ScenarioQuestions {
     private final ReadOnlyStringWrapper judged = new ReadOnlyStringWrapper("");
 
     /// @param reveal shows what a right answer opens
-    ScenarioQuestions(Threads threads, Consumer<OpenedScenario> reveal) {
+    public ScenarioQuestions(Threads threads, Consumer<OpenedScenario> reveal) {
         this.threads = threads;
         this.reveal = reveal;
     }
 
-    ReadOnlyObjectProperty<Optional<OpenedScenario>> openedProperty() {
+    public ReadOnlyObjectProperty<Optional<OpenedScenario>> openedProperty() {
         return opened.getReadOnlyProperty();
     }
 
@@ -55,24 +56,24 @@ public final class ScenarioQuestions {
     /// Asks the questions of a scenario.
     ///
     /// @param tree where its states are visited; empty while not even the start is shown
-    void ask(OpenedScenario scenario, Optional<ExplorationTree> tree) {
+    public void ask(OpenedScenario scenario, Optional<ExplorationTree> tree) {
         tree.ifPresent(it -> all.put(it, scenario));
         opened.set(Optional.of(scenario));
     }
 
     /// Goes on with the questions of what was explored before.
-    void enter(ExplorationTree tree) {
+    public void enter(ExplorationTree tree) {
         judged.set("");
         opened.set(Optional.ofNullable(all.get(tree)));
     }
 
-    void leave() {
+    public void leave() {
         judged.set("");
         opened.set(Optional.empty());
     }
 
     /// The scenario of an exploration as far as it is not shown yet.
-    List<Line> ahead(ExplorationTree tree) {
+    public List<Line> ahead(ExplorationTree tree) {
         return Optional.ofNullable(all.get(tree)).map(OpenedScenario::ahead).orElse(List.of());
     }
 
@@ -122,7 +123,7 @@ public final class ScenarioQuestions {
     }
 
     /// Returns the last question that was answered, with its answer.
-    Optional<ReplayResult.Question> lastAnswered() {
+    public Optional<ReplayResult.Question> lastAnswered() {
         return opened.get().stream()
                 .flatMap(it ->
                         it.replayed().questions().stream()

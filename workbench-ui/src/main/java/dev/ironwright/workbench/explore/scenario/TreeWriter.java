@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore;
+package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.StateClaims;
@@ -7,6 +7,8 @@ import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationSession;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 /// | `#@ here` | the current state |
 /// | `#@ branch N` | starts a path that shares its first N states with the previous one |
 /// | `#> LINE` | a line of that path |
-final class TreeWriter {
+public final class TreeWriter {
     static final String DIRECTIVE = "#@ ";
     static final String BRANCH_LINE = "#>";
 
@@ -38,7 +40,7 @@ final class TreeWriter {
     private final Map<ExplorationNode, List<Line>> remarks = new HashMap<>();
 
     /// Copies what can change in the tree, so that [#scenario] can run in the background.
-    TreeWriter(ExplorationSession session) {
+    public TreeWriter(ExplorationSession session) {
         this.session = session;
         var tree = session.visits();
         var main = Set.copyOf(tree.path());
@@ -96,7 +98,7 @@ final class TreeWriter {
     /// Runs model code.
     ///
     /// @param hidden the lines after the current path that an open question hides
-    Scenario scenario(String title, String story, String model, List<Line> hidden) {
+    public Scenario scenario(String title, String story, String model, List<Line> hidden) {
         var subject = session.subject();
         var start = new Trace(paths.getFirst().getFirst().state(), List.of());
         var head = Scenario.of(title, story, model, subject.instance(), start);

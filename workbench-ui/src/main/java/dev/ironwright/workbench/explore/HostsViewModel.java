@@ -1,0 +1,65 @@
+package dev.ironwright.workbench.explore;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.hosts.HostControls;
+import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.Explorations;
+
+import java.util.function.UnaryOperator;
+
+/// Applies the commands of the host view to the current exploration.
+public record HostsViewModel(ExploreViewModel explore) implements HostControls {
+    @Override
+    public ChoicesViewModel choices() {
+        return explore.choices();
+    }
+
+    @Override
+    public ExplorationNode current() {
+        return explore.visits().orElseThrow().current();
+    }
+
+    @Override
+    public boolean allowsSteps() {
+        return explore.scenario().questions().question().isEmpty();
+    }
+
+    @Override
+    public void take(Trace.Transition step) {
+        explore.take(step);
+    }
+
+    @Override
+    public void fireTimeout(HostId host) {
+        explore.playback().fireTimeout(host);
+    }
+
+    @Override
+    public void intervene(UnaryOperator<Interventions> change) {
+        var session = explore.sessionProperty().get();
+        if (session.isPresent() && allowsSteps()) {
+            var node = current();
+            var edit =
+                    new Explorations.Intervention(
+                            node, node.interventions(), change.apply(node.interventions()));
+            edit.redo();
+            explore.explorations().edited(edit, new Explorations.Place(session.get(), node));
+            explore.moved();
+        }
+    }
+
+    @Override
+    public void drop(Packet<?> packet) {
+        explore.situation()
+                .ifPresent(situation ->
+                        situation
+                                .loss(packet)
+                                .ifPresentOrElse(
+                                        it -> take(it.transition()),
+                                        () -> intervene(it -> it.dropping(packet))));
+    }
+}
