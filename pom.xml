@@ -12,7 +12,8 @@
 
   <name>Ironwright</name>
   <description>A model checker and workbench for distributed protocols</description>
-  <url>https://ironwright.dev</url>
+  <!-- The release profile requires release.url, and writes its value into the deployed POMs. -->
+  <url>${release.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -22,13 +23,12 @@
   <developers>
     <developer>
       <name>The Ironwright authors</name>
-      <url>https://ironwright.dev</url>
     </developer>
   </developers>
   <scm child.scm.connection.inherit.append.path="false"
        child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://ironwright.dev/ironwright.git</connection>
-    <url>https://ironwright.dev/ironwright</url>
+    <connection>scm:git:${release.url}.git</connection>
+    <url>${release.url}</url>
   </scm>
 
   <modules>
@@ -49,6 +49,7 @@
     <module>launcher/benchmarks</module>
     <module>workbench-ui</module>
     <module>launcher</module>
+    <module>launcher/system-tests</module>
   </modules>
 
   <properties>
@@ -86,8 +87,12 @@
     <spark.version>4.3.0</spark.version>
     <xtext.version>2.42.0</xtext.version>
 
-    <!-- Tests with these tags run only with -Plong. -->
-    <tests.excluded>long,stress</tests.excluded>
+    <!-- The tags of the slower tiers: see docs/contributing.md. -->
+    <tests.excluded>integration,long,stress</tests.excluded>
+    <!-- If not empty, only tests with these tags run. -->
+    <tests.included />
+    <!-- The base seed of randomized tests. -->
+    <tests.seed>0</tests.seed>
     <!-- JVM options for tests; some modules override them. -->
     <tests.jvm>-ea --enable-native-access=ALL-UNNAMED</tests.jvm>
     <!-- One test JVM per core. -->
@@ -407,7 +412,12 @@
             <!-- The longest tests sort last; starting them first balances the cores. -->
             <runOrder>reversealphabetical</runOrder>
             <forkCount>${tests.forks}</forkCount>
+            <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
+              <tests.seed>${tests.seed}</tests.seed>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -462,11 +472,11 @@
       </build>
     </profile>
     <profile>
-      <!-- These tools run inside Maven and parse Java 25. -P-lint skips them. -->
+      <!--
+        ./mvnw -Plint test-compile. These tools run inside Maven, which therefore needs JDK 25. The
+        profile has its own output directory, so that it does not skip classes compiled without it.
+      -->
       <id>lint</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
       <properties>
         <lint.phase>validate</lint.phase>
         <!-- A dead reference would otherwise fail only the release build. -->
@@ -484,6 +494,7 @@
         </errorprone.main>
       </properties>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -585,7 +596,15 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Plong verify: the long and the stress tests too. -->
+      <!-- ./mvnw -Pintegration verify: the integration tests instead of the default ones. -->
+      <id>integration</id>
+      <properties>
+        <tests.included>integration</tests.included>
+        <tests.excluded>long,stress</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- ./mvnw -Plong verify: the tests of all tiers. -->
       <id>long</id>
       <properties>
         <tests.excluded />
@@ -601,10 +620,53 @@
       </modules>
     </profile>
     <profile>
-      <!-- ./mvnw -Prelease package: adds the source and Javadoc jars for Maven Central, unsigned. -->
+      <!-- ./mvnw -Prelease -Drelease.url=URL package: the files for Maven Central, unsigned. -->
       <id>release</id>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <message>Pass the repository's address with -Drelease.url=URL.</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <updatePomFile>true</updatePomFile>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <pomElements>
+                    <url>expand</url>
+                    <scm>expand</scm>
+                  </pomElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.4.0</version>
@@ -638,15 +700,12 @@
     </profile>
     <profile>
       <!--
-        The build that ./ironwright runs. It skips lint, because a newer JDK may add warnings, and has
-        its own output directory, so that a later verify does not reuse unchecked classes.
+        The build that ./ironwright runs. It tolerates warnings, because a newer JDK may add some, and
+        has its own output directory, so that a later verify does not reuse unchecked classes.
       -->
       <id>start</id>
       <properties>
         <lint.warnings>false</lint.warnings>
-        <lint.phase>none</lint.phase>
-        <lint.javadoc>-Xdoclint:none</lint.javadoc>
-        <errorprone.main>-nowarn</errorprone.main>
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>

@@ -16,8 +16,6 @@
   <description>The command line of Ironwright</description>
 
   <properties>
-    <!-- Many tests wait for other processes. -->
-    <tests.forks>1.5C</tests.forks>
     <!-- No library: it is released as a package, see ./ironwright package. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -108,6 +106,19 @@
         <configuration>
           <outputDirectory>${assembly}/lib</outputDirectory>
         </configuration>
+        <executions>
+          <!-- Test helpers for the system tests. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <!-- Maven resolves this jar even if tests are skipped. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -26,7 +26,7 @@ class CheckTest {
     @TempDir private Path folder;
 
     @Test
-    void saysLastThatAllStatesSatisfyTheClaims() {
+    void passingCheckEndsWithTheHoldsVerdict() {
         var run = Run.of("check", "two-phase-commit", "--set", "resourceManagers=3");
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.verdict().startsWith("Holds: all 288 states within the bounds"), run.out());
@@ -34,7 +34,7 @@ class CheckTest {
     }
 
     @Test
-    void printsOneObjectWithItsKeysInOrder() {
+    void jsonOutputIsOneObjectWithKeysInOrder() {
         var run = Run.of("check", "two-phase-commit", "--format", "json", "--workers", "2");
         var json = run.json();
         assertEquals(
@@ -96,7 +96,7 @@ class CheckTest {
     }
 
     @Test
-    void keepingGoingListsAllThatBreaksNearestFirst() {
+    void keepGoingListsAllViolationsShortestFirst() {
         var run = Run.of("check", "lock:keeps-the-lock", "--keep-going", "--format", "json");
         var all = run.json().getAsJsonArray("violations").asList();
         var lengths =
@@ -111,7 +111,7 @@ class CheckTest {
     }
 
     @Test
-    void aViolationHasItsPropertyTupleAndTrace() {
+    void violationReportsPropertyTupleAndTrace() {
         var json =
                 Run.of(
                                 "check",
@@ -156,7 +156,7 @@ class CheckTest {
     }
 
     @Test
-    void explainsAtADeadlockWhyNothingIsEnabled() {
+    void deadlockReportExplainsWhyNoActionIsEnabled() {
         var run = Run.of("check", "philosophers");
         assertEquals(11, run.exit());
         assertTrue(run.out().contains("Why each action is disabled"), run.out());
@@ -189,7 +189,7 @@ class CheckTest {
                     --max-depth 4,      stopped at --max-depth 4
                     --max-states 50,    stopped at --max-states 50
                     """)
-    void stoppingEarlyIsNotHolding(String limit, String why) {
+    void incompleteSearchIsNotReportedAsHolding(String limit, String why) {
         var words = limit.split(" ", 2);
         var run = Run.of("check", "two-phase-commit", words[0], words[1]);
         assertEquals(78, run.exit());
@@ -198,7 +198,7 @@ class CheckTest {
     }
 
     @Test
-    void coverageTellsOfActionsReasonsAndClaims() {
+    void coverageListsActionsDisabledReasonsAndClaims() {
         var run = Run.of("check", "lock", "--coverage");
         assertAll(
                 () -> assertTrue(run.out().contains("does not hold the lock"), run.out()),
@@ -238,7 +238,7 @@ class CheckTest {
     }
 
     @Test
-    void namesEveryErrorOfASourceThatDoesNotCompile() throws IOException {
+    void uncompilableSourceReportsEveryCompileError() throws IOException {
         var file = folder.resolve("Wrong.java");
         Files.writeString(file, "final class Wrong {\n    int x = \"text\";\n    Nonsense y;\n}\n");
         var run = Run.of("check", file.toString(), "--format", "json");
@@ -253,7 +253,7 @@ class CheckTest {
     }
 
     @Test
-    void aMistakeIsToldWithItsFileAndLine() throws IOException {
+    void modelErrorIsReportedWithFileAndLine() throws IOException {
         var file = model("Careless", "return to(new Host(self.n() + (int) Math.random()));");
         var run = Run.of("check", file.toString(), "--format", "json");
         assertEquals(150, run.exit(), run.err());
@@ -264,7 +264,7 @@ class CheckTest {
     }
 
     @Test
-    void aStepThatThrowsIsToldWithTheTraceThatLedThere() throws IOException {
+    void throwingStepIsReportedWithItsTrace() throws IOException {
         var file = model("Throwing", "if (self.n() == 2) throw new IllegalStateException(\"no\");");
         var run = Run.of("check", file.toString(), "--format", "json");
         assertEquals(75, run.exit(), run.err());
@@ -278,7 +278,7 @@ class CheckTest {
     }
 
     @Test
-    void arithmeticThatOverflowsIsAMistakeAtItsLine() throws IOException {
+    void integerOverflowIsAModelErrorWithLineNumber() throws IOException {
         var file = model("Large", "return to(new Host((self.n() + 3) * 1_000_000_000));");
         var run = Run.of("check", file.toString(), "--format", "json");
         assertEquals(75, run.exit(), run.err());
@@ -320,7 +320,7 @@ class CheckTest {
     }
 
     @Test
-    void readsAModelOutsideTheRepositoryAndWarnsOfWhatNeverHappens() throws IOException {
+    void externalModelIsCheckedAndWarnsOfActionsNeverEnabled() throws IOException {
         var file = model("Idle", "return skip(\"is idle\");");
         var run = Run.of("check", file.toString(), "--deadlock", "off");
         assertEquals(0, run.exit(), run.err());
@@ -331,7 +331,7 @@ class CheckTest {
     }
 
     @Test
-    void writesTheTraceToStandardOutputAlone() {
+    void traceToStandardOutputSuppressesOtherOutput() {
         var run = Run.of("check", "lock:keeps-the-lock", "--trace", "-");
         assertEquals(12, run.exit());
         assertEquals(2, run.json().getAsJsonArray("states").size());
@@ -339,7 +339,7 @@ class CheckTest {
     }
 
     @Test
-    void whatASearchDidNotComeToIsNamed() {
+    void incompleteSearchNamesTheUncheckedClaims() {
         var cut = Run.of("check", "lock", "--set", "fair=true", "--max-states", "5");
         assertTrue(cut.out().contains("ended early: EveryHostGetsTheLock"), cut.out());
         var stuck = Run.of("check", "philosophers", "--set", "fair=WEAK", "--format", "json");

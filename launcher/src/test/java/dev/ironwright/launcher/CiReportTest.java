@@ -46,7 +46,7 @@ class CiReportTest {
     }
 
     @Test
-    void eachClaimIsATest() throws Exception {
+    void reportHasOneTestCasePerClaim() throws Exception {
         var property = Run.of("check", MODEL, "--format", "json").json().get("property");
         var run = Run.of("check", MODEL, "--format", "junit");
         assertEquals(12, run.exit(), run::err);
@@ -63,7 +63,7 @@ class CiReportTest {
 
     /// Having stopped early is never a yes.
     @Test
-    void aSearchThatWasCutPassesNoTest() throws Exception {
+    void incompleteSearchPassesNoTestCase() throws Exception {
         var run = Run.of("check", "lock", "--max-states", "3", "--format", "junit");
         assertEquals(78, run.exit(), run::err);
         var report = junit(run);
@@ -72,7 +72,7 @@ class CiReportTest {
     }
 
     @Test
-    void aViolationLiesAtTheStepThatBreaksTheClaim() {
+    void violationIsLocatedAtTheViolatingAction() {
         var run = Run.of("check", MODEL, "--format", "sarif");
         var log = run.json().getAsJsonArray("runs").get(0).getAsJsonObject();
         var result = log.getAsJsonArray("results").get(0).getAsJsonObject();
@@ -101,7 +101,7 @@ class CiReportTest {
         "lock,                  --set=nobody=1, lock",
         "./src/None.java:stale, --workers=1,    src/None.java"
     })
-    void everyResultHasALocation(String model, String option, String file) {
+    void everySarifResultHasALocation(String model, String option, String file) {
         var run = Run.of("check", model, option, "--format", "sarif");
         var results = sarif(run).getAsJsonArray("results");
         assertEquals(1, results.size(), run::out);
@@ -118,7 +118,7 @@ class CiReportTest {
     }
 
     @Test
-    void bracesAreNotPlaceholders() {
+    void bracesInSarifMessagesAreEscaped() {
         var run = Run.of("check", "no{0}such", "--format", "sarif");
         var result = sarif(run).getAsJsonArray("results").get(0).getAsJsonObject();
         var text = result.getAsJsonObject("message").get("text").getAsString();

@@ -35,7 +35,7 @@ class CommandsTest {
     }
 
     @Test
-    void listsForPeopleToo() {
+    void listPrintsModelsAsTextByDefault() {
         var run = Run.of("list");
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("two-phase-commit\n"), run.out());
@@ -55,7 +55,7 @@ class CommandsTest {
     }
 
     @Test
-    void everyListedModelCanBeReadAgainByItsName() {
+    void everyListedModelLoadsByItsName() {
         var models = Run.of("list", "--format", "json").json().getAsJsonArray("models");
         assertTrue(models.size() >= 16, "models=" + models.size());
     }
@@ -86,7 +86,7 @@ class CommandsTest {
     }
 
     @Test
-    void theOverviewNamesCommandsAndExitCodes() {
+    void helpListsCommandsAndExitCodes() {
         var run = Run.of("--help");
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("  generate "), run.out());
@@ -119,7 +119,7 @@ class CommandsTest {
     }
 
     @Test
-    void withoutADisplayNamesTheCommandsThatNeedNone() {
+    void missingDisplaySuggestsHeadlessCommands() {
         var run = Run.of();
         assertEquals(153, run.exit());
         assertTrue(run.err().contains("There is no display"), run.err());

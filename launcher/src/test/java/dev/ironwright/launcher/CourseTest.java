@@ -104,7 +104,7 @@ class CourseTest {
     }
 
     @Test
-    void gapsTakeThePlaceOfSolutionsAndHiddenFilesStay() throws IOException {
+    void packedLabReplacesSolutionsWithGapsAndOmitsHiddenFiles() throws IOException {
         Files.writeString(lab.resolve("handout/HandOver.java"), SOLVED);
         Files.writeString(
                 lab.resolve("handout/two-holders.scenario"),
@@ -163,7 +163,7 @@ class CourseTest {
     }
 
     @Test
-    void theProgramLiesBesideTheLabForRoomsWithoutInternet() throws IOException {
+    void offlineArchiveIncludesTheProgram() throws IOException {
         var program = folder.resolve("ironwright-0.1.0.zip");
         try (var zip = FileSystems.newFileSystem(program, java.util.Map.of("create", "true"))) {
             Files.createDirectories(zip.getPath("/ironwright/bin"));
@@ -176,7 +176,7 @@ class CourseTest {
     }
 
     @Test
-    void aMarkThatStandsAloneNamesItsLine() throws IOException {
+    void unmatchedSolutionMarkerIsReportedWithItsLine() throws IOException {
         Files.writeString(lab.resolve("handout/HandOver.java"), SOLVED.replace("// end\n", "\n"));
         var run = pack();
         assertEquals(151, run.exit());
@@ -185,7 +185,7 @@ class CourseTest {
     }
 
     @Test
-    void aGapThatDoesNotCompileSaysWhatToWrite() throws IOException {
+    void uncompilableGapIsReportedWithARemedy() throws IOException {
         var other = SOLVED.replace("// end: return turn;", "// end");
         Files.writeString(lab.resolve("handout/HandOver.java"), other);
         var run = pack();
@@ -194,7 +194,7 @@ class CourseTest {
     }
 
     @Test
-    void anArchiveThatIsThereIsReplacedWithForceOnly() {
+    void existingArchiveIsReplacedOnlyWithForce() {
         assertEquals(0, pack().exit());
         assertEquals(151, pack().exit());
         assertEquals(0, pack("--force").exit());

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 class EstimateTest {
 
     @Test
-    void itSaysWhatMultipliesThemAndWhatNoClaimMentions() {
+    void reportsGrowthFactorsAndFieldsThatNoClaimReads() {
         var run = Run.of("estimate", "two-phase-commit", "--set", "resourceManagers=5");
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().contains("rerun: ./ironwright estimate two-phase-commit --set"));
@@ -30,7 +30,7 @@ class EstimateTest {
     }
 
     @Test
-    void aProgramReadsTheSame() {
+    void jsonOutputContainsTheEstimateAndAdvice() {
         var json = Run.of("estimate", "two-phase-commit", "--format", "json").json();
         var parts = json.getAsJsonObject("contributions");
         assertTrue(parts.get("ResourceManager.stage").getAsDouble() > 2, parts::toString);
@@ -52,7 +52,7 @@ class EstimateTest {
                 "raft --set terms=1",
                 "lock"
             })
-    void whatIsAdvisedIsAccepted(String model) {
+    void checkAcceptsTheRecommendedOptions(String model) {
         var words = List.of(model.split(" "));
         var json = Run.of(words("estimate", words, "--format", "json")).json();
         double all = json.get("distinctStates").getAsDouble();
@@ -117,7 +117,7 @@ class EstimateTest {
             """;
 
     @Test
-    void theBestAdviceIsAppliedWithoutTheFileAndKeptByItsLine(@TempDir Path folder)
+    void bestAdviceIsAppliedWithoutEditingTheFileAndShownAsASourceLine(@TempDir Path folder)
             throws IOException {
         var file = Files.writeString(folder.resolve("Tickets.java"), TICKETS);
         var run = Run.of("estimate", file.toString(), "--apply");

@@ -51,7 +51,7 @@ class FrontEndAgreementTest {
         "philosophers, 100, false",
         "alternating-bit:unlucky, 100, false"
     })
-    void bannerAgreesWithCheck(String spec, int depth, boolean mustWarn) {
+    void windowBannerMatchesTheCheckCommand(String spec, int depth, boolean mustWarn) {
         var run = new RunViewModel(Services.real().check(), threads);
         var model =
                 new BannerViewModel(
@@ -72,7 +72,7 @@ class FrontEndAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"lock, 2", "lock:announces-the-next, 100"})
-    void simulationAgrees(String spec, String depth) {
+    void windowAndCommandReportTheSameSimulation(String spec, String depth) {
         samples.form().seedProperty().set("1");
         samples.form().walksProperty().set("100");
         samples.form().depthProperty().set(depth);
@@ -83,20 +83,20 @@ class FrontEndAgreementTest {
     }
 
     @Test
-    void estimateAgrees() {
+    void windowAndCommandReportTheSameEstimate() {
         samples.estimate(subject("lock"), _ -> "");
         assertAgrees(samples.size().toldProperty().get(), Run.of("estimate", "lock"));
     }
 
     @Test
-    void mutationOfAViolatedModelAgrees() {
+    void windowAndCommandBothRefuseToMutateAViolatedModel() {
         var spec = "lock:announces-the-next";
         samples.mutate(subject(spec), "");
         assertAgrees(samples.mutants().toldProperty().get(), Run.of("mutate", spec));
     }
 
     @Test
-    void generationOfAViolatedModelAgrees(@TempDir Path window, @TempDir Path terminal) {
+    void windowAndCommandBothRefuseToGenerateAViolatedModel(@TempDir Path window, @TempDir Path terminal) {
         var spec = "lock:announces-the-next";
         samples.generate(subject(spec), window, "");
         assertAgrees(
@@ -105,7 +105,7 @@ class FrontEndAgreementTest {
     }
 
     @Test
-    void inductionAgrees() {
+    void windowAndCommandReportTheSameInductionResult() {
         var loaded = Loader.load("lock");
         var instance =
                 loaded.model().within(Map.of("hosts", "2", "lastEpoch", "2"), Optional.empty());

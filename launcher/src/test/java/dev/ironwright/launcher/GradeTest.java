@@ -25,7 +25,7 @@ class GradeTest {
     @TempDir private Path folder;
 
     @Test
-    void aSolutionHasAllPoints() {
+    void correctSolutionGetsFullMarks() {
         var run = Run.of("grade", LAB, SOLUTION);
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().contains("  30 of  30   Three hosts"), run.out());
@@ -33,7 +33,7 @@ class GradeTest {
     }
 
     @Test
-    void aSubmissionThatNeverEndsIsEnded() throws IOException {
+    void nonTerminatingSubmissionIsStopped() throws IOException {
         var endless =
                 Files.readString(Path.of(SOLUTION, "HandOver.java"))
                         .replace(
@@ -56,7 +56,7 @@ class GradeTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() {
+    void missingFileIsNamedInTheError() {
         var run = Run.of("grade", LAB, folder.toString());
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().contains("HandOver.java is missing"), run.out());
@@ -64,7 +64,7 @@ class GradeTest {
     }
 
     @Test
-    void aWrongLabIsNoFaultOfTheSubmission() throws IOException {
+    void invalidLabIsNotBlamedOnTheSubmission() throws IOException {
         Files.writeString(
                 folder.resolve("lab.json"),
                 "{\"title\": \"Lab\", \"files\": [\"A.java\"], \"levels\": [{\"name\": \"one\"}]}");
@@ -74,7 +74,7 @@ class GradeTest {
     }
 
     @Test
-    void aLevelWithABoundThatThereIsNotIsAFaultOfTheLab() throws IOException {
+    void levelWithUnknownBoundIsALabError() throws IOException {
         var lab = Files.readString(Path.of(LAB, "lab.json")).replace("lastTurn", "lastTurm");
         Files.writeString(folder.resolve("lab.json"), lab);
         var handout = Files.createDirectory(folder.resolve("handout"));
@@ -87,7 +87,7 @@ class GradeTest {
     }
 
     @Test
-    void eachOfManyIsGradedWhateverTheOthersAre() throws IOException {
+    void batchGradesEachSubmissionIndependently() throws IOException {
         var all = Files.createDirectory(folder.resolve("all"));
         Files.createDirectory(all.resolve("anna"));
         Files.writeString(all.resolve("ben.java"), "public interface HandOver { void }");
@@ -151,7 +151,7 @@ class GradeTest {
     }
 
     @Test
-    void jsonListsTheFilesOfEachStudentAndTheRest() throws IOException {
+    void jsonListsEachStudentsFilesAndUnassignedFiles() throws IOException {
         Files.writeString(folder.resolve("beta_18_902_report.pdf"), "%PDF");
         Files.writeString(folder.resolve("roster.csv"), "name");
         var json = Run.of("grade", LAB, "--all", folder.toString(), "--format", "json").json();
@@ -174,7 +174,7 @@ class GradeTest {
     }
 
     @Test
-    void aFileOfSomebodyElseIsKept() throws IOException {
+    void foreignOutputFileIsNotOverwritten() throws IOException {
         var csv = Files.writeString(folder.resolve("points.csv"), "mine");
         var run = Run.of("grade", LAB, SOLUTION, "--csv", csv.toString());
         assertEquals(151, run.exit());

@@ -52,7 +52,7 @@ class InductTest {
     }
 
     @Test
-    void aProofIsAMatrixOfYes() {
+    void inductiveModelPreservesEveryClaimUnderEveryAction() {
         var run = induct(proof("--property", "MutualExclusion"));
         assertEquals(0, run.exit(), run.out() + run.err());
         assertTrue(run.out().contains("HolderIsLast"), run.out());
@@ -92,7 +92,7 @@ class InductTest {
     }
 
     @Test
-    void aCounterexampleHasTwoStatesALabelAndASkeleton() {
+    void counterexampleHasTwoStatesALabelAndALemmaSkeleton() {
         var run = induct("--invariant", "MutualExclusion", "--format", "json");
         assertEquals(16, run.exit(), run.out() + run.err());
         assertEquals("not-inductive", run.json().get("verdict").getAsString());
@@ -107,7 +107,7 @@ class InductTest {
     }
 
     @Test
-    void itIsToldToAPersonToo() {
+    void textReportDescribesTheCounterexampleToInduction() {
         var run = induct("--invariant", "MutualExclusion");
         assertEquals(16, run.exit(), run.err());
         assertTrue(
@@ -127,13 +127,13 @@ class InductTest {
                     inductive, 19
                     surely, 151
                     """)
-    void anExpectationDecidesTheExitCode(String expected, int exit) {
+    void expectOptionDeterminesTheExitCode(String expected, int exit) {
         var run = induct("--invariant", "MutualExclusion", "--expect", expected);
         assertEquals(exit, run.exit(), run.out() + run.err());
     }
 
     @Test
-    void withoutTimeNothingIsKnown() {
+    void expiredTimeLimitGivesUnknown() {
         var run = induct(proof("--max-time", "1ms", "--format", "json"));
         assertEquals(78, run.exit(), run.out() + run.err());
         assertEquals("unknown", run.json().get("verdict").getAsString());
@@ -161,7 +161,7 @@ class InductTest {
     }
 
     @Test
-    void whatIsSaidOfAnInboxIsInductive() throws IOException {
+    void invariantOverAnInboxIsInductive() throws IOException {
         var run = ballot("has voted", "has voted");
         assertEquals(0, run.exit(), run.out() + run.err());
         // Three claims and the types, after each of two actions.
@@ -169,7 +169,7 @@ class InductTest {
     }
 
     @Test
-    void aQuorumThatIsTooSmallIsReachable() throws IOException {
+    void tooSmallQuorumGivesAReachableCounterexample() throws IOException {
         var run = ballot("2 * in.size() <= bounds.voters()", "in.isEmpty()");
         assertEquals(16, run.exit(), run.out() + run.err());
         var cell = broken(run);
@@ -181,7 +181,7 @@ class InductTest {
     }
 
     @Test
-    void withoutWhatVotersKnowAVoterVotesTwice() throws IOException {
+    void omittingTheVoterLemmaGivesADoubleVoteCounterexample() throws IOException {
         var run = ballot("has voted", "has voted", "OneVoteEach");
         var cell = broken(run);
         assertEquals("Cast", cell.get("action").getAsString());
@@ -197,7 +197,7 @@ class InductTest {
                     lock, Nothing, no such claim
                     lock, EpochGrows, only state invariants
                     """)
-    void whatCannotBeAskedIsRefused(String model, String invariant, String why) {
+    void unsupportedRequestIsRejected(String model, String invariant, String why) {
         var run = Run.of("induct", model, "--invariant", invariant);
         assertEquals(151, run.exit(), run.out() + run.err());
         assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());
@@ -242,7 +242,7 @@ class InductTest {
             """;
 
     @Test
-    void whatIsProposedCanBePastedIntoTheModelAndIsTrue() throws IOException {
+    void proposedLemmaCompilesInTheModelAndHolds() throws IOException {
         var file = Files.writeString(folder.resolve("Token.java"), TOKEN);
         var first = Run.of("induct", file.toString(), "--format", "json");
         assertEquals(16, first.exit(), first.out() + first.err());

@@ -55,7 +55,7 @@ class InferTest {
     }
 
     @Test
-    void infersTheLockServer() {
+    void infersAnInvariantForTheLockServer() {
         assertInferred("lock-server --set clients=2");
     }
 
@@ -70,7 +70,7 @@ class InferTest {
                 "raft-election",
                 "paxos-proof --set lastBallot=3 --property Agreement"
             })
-    void infersTheStandardProtocols(String arguments) {
+    void infersInvariantsForTheStandardProtocols(String arguments) {
         assertInferred(arguments);
     }
 
@@ -206,7 +206,7 @@ class InferTest {
     }
 
     @Test
-    void withoutTimeTheResultIsUnknown() {
+    void expiredTimeLimitGivesUnknown() {
         assertEquals(78, run("infer lock --max-time 1ms").exit());
     }
 

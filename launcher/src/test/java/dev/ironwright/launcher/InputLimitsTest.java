@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,7 +53,7 @@ class InputLimitsTest {
     }
 
     @Test
-    void sizeIsLimited() throws IOException {
+    void oversizedFileIsRejected() throws IOException {
         var trace = sparse("huge.itf.json", 128);
         assertRejected("limit of 128 MiB", "trace", trace);
         assertRejected("limit of 128 MiB", "reduce", trace);
@@ -61,14 +62,14 @@ class InputLimitsTest {
     }
 
     @Test
-    void aStepLogsLinesAreLimited() throws IOException {
+    void overlongStepLogLineIsRejected() throws IOException {
         var _ = sparse("host0.steps.jsonl", 128);
         assertRejected(
                 ":1: the line exceeds the limit of 128 MiB", "conform", folder.toString(), "lock");
     }
 
     @Test
-    void nestingIsLimited() throws IOException {
+    void tooDeeplyNestedInputIsRejected() throws IOException {
         var expected = "nested deeper than the limit of 255";
         var deep = nested(20_000);
         assertRejected(expected, "trace", file("deep.itf.json", trace(deep)));
@@ -85,7 +86,7 @@ class InputLimitsTest {
     }
 
     @Test
-    void theDeepestValuesAreProcessed() throws IOException {
+    void valuesAtTheNestingLimitAreAccepted() throws IOException {
         assertEquals(0, Run.of("trace", file("deep.itf.json", trace(nested(249)))).exit());
         var check = "Deep\nmodel: lock\ncheck: host0.epoch == " + nested(255);
         assertEquals(17, Run.of("scenario", file("deep.scenario", check)).exit());
@@ -118,7 +119,7 @@ class InputLimitsTest {
                         "\\u0000");
         int rejected = 0;
         for (int seed = 0; seed < 5_000; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             int at = random.nextInt(intact.length());
             var text =
                     new StringBuilder(intact)

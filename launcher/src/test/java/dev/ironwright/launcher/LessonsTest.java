@@ -64,14 +64,14 @@ class LessonsTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void thePagesCommandsDoWhatItSays(Path page) throws IOException {
+    void quickLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {
         follow(page, command -> !SLOW.contains(command));
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("pages")
-    void allOfThePagesCommandsDoWhatItSays(Path page) throws IOException {
+    void allLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {
         follow(page, _ -> true);
     }
 
@@ -101,7 +101,7 @@ class LessonsTest {
     /// The questions of a scenario are in the order of the answers in its lesson.
     @ParameterizedTest
     @MethodSource("scenarios")
-    void theAnswersOfTheLessonAreRight(Path file) throws IOException {
+    void lessonAnswersMatchTheModel(Path file) throws IOException {
         var scenario = ROOT.resolve(file);
         var lesson = ROOT.resolve("course").resolve(file.getName(1));
         var text = Files.readString(scenario);

@@ -25,7 +25,7 @@ class LimitsTest {
                     --memory     | 999999999g           | 65536g
                     --memory     | 1m                   | 256m
                     """)
-    void isRefused(String option, String value, String limit) {
+    void optionBeyondItsLimitIsRejected(String option, String value, String limit) {
         var err = new ByteArrayOutputStream();
         var stream = new PrintStream(err, true, StandardCharsets.UTF_8);
         int exit = Main.run(new String[] {"check", "lock", option, value}, stream, stream);

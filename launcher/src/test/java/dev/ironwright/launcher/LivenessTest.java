@@ -55,7 +55,7 @@ class LivenessTest {
     }
 
     @Test
-    void theObjectHasTheLinksOfAChain() {
+    void jsonListsTheLinksOfALivenessChain() {
         var json = liveness("lock", "--set", "fair=true", "--format", "json").json();
         assertEquals("holds", json.get("verdict").getAsString());
         assertTrue(json.get("lasso").isJsonNull());
@@ -71,7 +71,7 @@ class LivenessTest {
     }
 
     @Test
-    void theObjectHasALassoAndHowItIsFair() {
+    void jsonHasTheLassoAndItsFairnessExplanation() {
         var run =
                 liveness(
                         "philosophers",
@@ -91,7 +91,7 @@ class LivenessTest {
     }
 
     @Test
-    void ofEachStateOfATraceItSaysWhatItWaitsFor() {
+    void reportsThePendingGoalInEachTraceState() {
         var run = liveness("lock:goes-nowhere", "--at", goingNowhere());
         assertEquals(0, run.exit(), run.out() + run.err());
         var said = run.out().replaceAll("\\s+", " ");
@@ -105,7 +105,7 @@ class LivenessTest {
     }
 
     @Test
-    void ofOneStateItSaysSoInJson() {
+    void jsonReportsThePendingGoalOfOneState() {
         var at = goingNowhere() + ":1";
         var json = liveness("lock:goes-nowhere", "--at", at, "--format", "json").json();
         var chain = json.getAsJsonArray("chains").get(1).getAsJsonObject();
@@ -129,7 +129,7 @@ class LivenessTest {
                     lock,              :2, cannot take step 2
                     peterson,          '', no liveness proof chain
                     """)
-    void whereItCannotSayItIsRefused(String model, String place, String why) {
+    void unsupportedLivenessQueryIsRejected(String model, String place, String why) {
         var run = liveness(model, "--at", goingNowhere() + place);
         assertEquals(151, run.exit(), run.out());
         assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());

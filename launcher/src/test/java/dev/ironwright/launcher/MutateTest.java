@@ -25,7 +25,7 @@ class MutateTest {
     @TempDir private Path folder;
 
     @Test
-    void saysOfEachMutantWhatBecameOfIt() {
+    void reportsTheOutcomeOfEachMutant() {
         var run = mutate("lock", "--kind", "update", "--format", "json");
         assertEquals(0, run.exit(), run.err());
         var json = run.json();
@@ -52,7 +52,7 @@ class MutateTest {
     }
 
     @Test
-    void eachStudentHasABrokenProtocolAndHandsInAnExecution() throws IOException {
+    void savedMutantsCanBeGradedAsPerStudentExercises() throws IOException {
         var names = Files.writeString(folder.resolve("students.txt"), "anna\nben\n\ncarol\n");
         var broken = folder.resolve("broken");
         var run =
@@ -114,7 +114,7 @@ class MutateTest {
                     --save {}/new --for {}/none    | a file with a name on each line
                     --save {}/new --network lossy  | --network
                     """)
-    void whatCannotBeSavedIsRefusedAtOnce(String options, String why) throws IOException {
+    void invalidSaveRequestIsRejectedBeforeMutating(String options, String why) throws IOException {
         Files.writeString(folder.resolve("mine.txt"), "mine");
         var words = new ArrayList<>(List.of("lock"));
         words.addAll(List.of(options.replace("{}", folder.toString()).split(" ")));
@@ -124,7 +124,7 @@ class MutateTest {
     }
 
     @Test
-    void sendingTwiceIsTheSameWhereTheNetworkKeepsEverything() {
+    void duplicateSendIsEquivalentOnADuplicatingNetwork() {
         var mutants = mutants(mutate("lock", "--kind", "send", "--format", "json"));
         assertEquals(
                 List.of("same-behaviour", "same-behaviour"),
@@ -135,7 +135,7 @@ class MutateTest {
     }
 
     @Test
-    void aLimitIsNoKill() throws IOException {
+    void mutantThatReachesALimitIsNotCountedAsKilled() throws IOException {
         var counter = counter().toString();
         var run = mutate(counter, "--kind", "guard", "--max-states", "30", "--format", "json");
         assertEquals(0, run.exit(), run.err());
@@ -150,7 +150,7 @@ class MutateTest {
     }
 
     @Test
-    void everyMutantOfLockIsNoticed() {
+    void everyMutantOfTheLockIsKilled() {
         var json = mutate("lock", "--format", "json").json();
         assertEquals(10, json.get("killed").getAsInt(), json.toString());
         assertEquals(0, json.get("survived").getAsInt(), json.toString());
@@ -159,14 +159,14 @@ class MutateTest {
     }
 
     @Test
-    void whatDoesNotCompileIsNotCounted() throws IOException {
+    void uncompilableMutantsAreNotCounted() throws IOException {
         var model = model("if (!(self instanceof Host(boolean done)) || done)").toString();
         var json = mutate(model, "--kind", "guard", "--format", "json").json();
         assertEquals(1, json.get("uncompilable").getAsInt(), json.toString());
     }
 
     @Test
-    void aModelThatDoesNotHoldIsReportedAsByACheck() {
+    void violatedModelIsReportedLikeACheck() {
         var run = mutate("lock:keeps-the-lock", "--format", "json");
         assertEquals(12, run.exit(), run.out());
         assertEquals("violated", run.json().get("verdict").getAsString());
@@ -175,13 +175,13 @@ class MutateTest {
     }
 
     @Test
-    void theFirstFewAreThoseOfTheWholeList() {
+    void limitedRunTestsAPrefixOfTheMutants() {
         var few = mutants(mutate("lock", "--limit", "3", "--format", "json"));
         assertEquals(List.of(1, 2, 3), few.stream().map(m -> m.get("id").getAsInt()).toList());
     }
 
     @Test
-    void refusesAKindThatThereIsNot() {
+    void unknownMutationKindIsRejected() {
         var run = mutate("lock", "--kind", "typo");
         assertEquals(151, run.exit());
         assertTrue(run.err().contains("guard, quorum, update, send"), run.err());

@@ -80,7 +80,7 @@ class NewTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3pc", "--", "протокол", "…"})
-    void aNameThatNoClassCanHaveIsRefused(String name) {
+    void invalidClassNameIsRejected(String name) {
         var run = Run.of("new", folder.resolve(name).toString());
         assertEquals(151, run.exit());
         assertTrue(run.err().contains("cannot derive a Java class name"), run.err());
@@ -88,7 +88,7 @@ class NewTest {
     }
 
     @Test
-    void whatIsThereStays() throws IOException {
+    void existingFolderIsNotOverwritten() throws IOException {
         Files.writeString(folder.resolve("precious.txt"), "mine");
         for (var taken : List.of(folder, folder.resolve("precious.txt"))) {
             var run = Run.of("new", taken.toString());
@@ -100,7 +100,7 @@ class NewTest {
 
     /// A new project has the tools that this one is built with.
     @Test
-    void itsBuildNamesOurVersions() throws IOException {
+    void newPomUsesTheSameVersionsAsTheRootPom() throws IOException {
         assertEquals(0, Run.of("new", folder.resolve("lock").toString()).exit());
         var pom = Files.readString(folder.resolve("lock/pom.xml"));
         var ours = Files.readString(Path.of("..", "pom.xml"));

@@ -34,7 +34,7 @@ class OutputTest {
 
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void aFileIsReplacedUnlessSomebodyElseWroteIt(String option, String name) throws IOException {
+    void outputFileIsReplacedOnlyIfIronwrightWroteIt(String option, String name) throws IOException {
         var file = folder.resolve(name);
         Files.createFile(file);
         assertEquals(FOUND, check(option, file).exit(), "an empty file");
@@ -58,7 +58,7 @@ class OutputTest {
     /// As commands wrote them before they put a checksum on them.
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void aFileWithoutAChecksumIsKnownByItsForm(String option, String name) throws IOException {
+    void ownFileWithoutChecksumIsRecognizedByItsFormat(String option, String name) throws IOException {
         var file = folder.resolve(name);
         assertEquals(FOUND, check(option, file).exit());
         var written = Files.readString(file);
@@ -72,7 +72,7 @@ class OutputTest {
     }
 
     @Test
-    void aLogOfSomebodyElseIsKept() throws IOException {
+    void foreignLogFileIsNotOverwritten() throws IOException {
         var trace = folder.resolve("bug.itf.json");
         assertEquals(
                 FOUND, Run.of("check", "lock:keeps-the-lock", "--trace", trace.toString()).exit());
@@ -89,7 +89,7 @@ class OutputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", "states", "lock"})
-    void aFolderWithFilesOfTheNamesOfACheckpointIsKept(String name) throws IOException {
+    void foreignFilesWithCheckpointNamesAreNotOverwritten(String name) throws IOException {
         var file = Files.writeString(folder.resolve(name), "dear diary");
         var refused = check("--checkpoint", folder);
         assertEquals(REFUSED, refused.exit(), refused::err);

@@ -198,7 +198,7 @@ class PitfallsTest {
     }
 
     @Test
-    void warnsOnlyWhenACopyWasHidden() throws IOException {
+    void warnsOnlyWhenADuplicatePacketWasHiddenFromAClaim() throws IOException {
         check(model("Window"), "holds", "OneUnderWay saw equal packets");
         assertTrue(summary(model("Window")).warnings().contains("equal packets"));
         assertFalse(check(model("Window", "== 3", "== 1"), "holds").contains("saw equal"));
@@ -211,7 +211,7 @@ class PitfallsTest {
         "UNORDERED, 2, violated",
         "UNORDERED_DUPLICATING, 1, holds"
     })
-    void countsCopies(String network, int limit, String verdict) throws IOException {
+    void invariantCanCountPacketCopies(String network, int limit, String verdict) throws IOException {
         var model =
                 model(
                         "Window",
@@ -226,7 +226,7 @@ class PitfallsTest {
 
     @ParameterizedTest
     @CsvSource({"on, off", "off, on"})
-    void reductionsPreserveCopies(String symmetry, String por) throws IOException {
+    void reductionsPreserveViolationsThatCountPacketCopies(String symmetry, String por) throws IOException {
         for (int limit = 5; limit <= 6; limit++) {
             var model =
                     model(

@@ -29,7 +29,7 @@ class ReduceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "5", "77"})
-    void aTraceComesBackInAsManyAtomicSteps(String seed) {
+    void interleavedTraceReducesToTheSameNumberOfAtomicSteps(String seed) {
         var run =
                 Run.of(
                         "reduce",
@@ -47,7 +47,7 @@ class ReduceTest {
     }
 
     @Test
-    void aLogThatBreaksTheRuleIsRefusedWithBothEvents() throws IOException {
+    void irreducibleLogIsRejectedNamingBothEvents() throws IOException {
         Files.writeString(
                 folder.resolve("wrong.jsonl"),
                 """
@@ -78,7 +78,7 @@ class ReduceTest {
                     reduced,             step, 19
                     surely,              host, 151
                     """)
-    void anExpectationDecidesTheExitCode(String expected, String log, int exit) throws IOException {
+    void expectOptionDeterminesTheExitCode(String expected, String log, int exit) throws IOException {
         int second = log.equals("step") ? 1 : 3;
         Files.writeString(
                 folder.resolve("log.jsonl"),
@@ -92,7 +92,7 @@ class ReduceTest {
     }
 
     @Test
-    void sharedVariablesAreNoPackets() {
+    void modelWithSharedVariablesIsRejected() {
         var run = Run.of("check", "die-hard", "--trace", file("bug.itf.json"));
         assertEquals(12, run.exit());
         var reduced = Run.of("reduce", file("bug.itf.json"));
@@ -105,7 +105,7 @@ class ReduceTest {
     }
 
     @Test
-    void aLineThatIsNoEventIsNamed() throws IOException {
+    void malformedEventLineIsNamedInTheError() throws IOException {
         Files.writeString(
                 folder.resolve("bad.jsonl"),
                 """
@@ -119,7 +119,7 @@ class ReduceTest {
 
     /// The seeded bug: a host that was not meant to be asked throws.
     @Test
-    void anActionThatDoesNotAnswerEverywhereIsNotTotal() throws IOException {
+    void actionThatFailsInSomeStateIsReportedAsNotTotal() throws IOException {
         Files.writeString(
                 folder.resolve("Gappy.java"),
                 """
@@ -163,7 +163,7 @@ class ReduceTest {
     }
 
     @Test
-    void coverageSaysThatActionsAreTotal() {
+    void coverageReportsTotalActions() {
         var json = Run.of("check", "lock", "--coverage", "--format", "json").json();
         for (var action : json.getAsJsonObject("coverage").getAsJsonArray("totality")) {
             assertTrue(action.getAsJsonObject().get("total").getAsBoolean());

@@ -139,7 +139,7 @@ class ResumeTest {
 
     /// It was written by a version whose IronRSL had other classes.
     @Test
-    void aBuiltInProtocolThatHasChangedIsCheckedAnew() throws IOException {
+    void changedBuiltInProtocolIsRecheckedOnResume() throws IOException {
         var copy = copyOf("saved-iron-rsl");
         var run = Run.of("resume", copy.toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);
@@ -208,7 +208,7 @@ class ResumeTest {
     }
 
     @Test
-    void whatIsAsItWasGoesOn() {
+    void unchangedModelResumesWithoutRechecking() {
         var run =
                 Run.of("resume", saved().toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);

@@ -45,7 +45,7 @@ class SaveAsTest {
     }
 
     @Test
-    void aPageHasTheScenariosNotes() throws IOException {
+    void exportedPageIncludesTheScenarioNotes() throws IOException {
         assertEquals(0, export("host0: Tick\nnote: 1 < 2\nhost0: Tick\n", "t.html").exit());
         var page = Files.readString(folder.resolve("t.html"));
         assertTrue(page.contains("<p data-state=\"0\">One by one.</p>"));

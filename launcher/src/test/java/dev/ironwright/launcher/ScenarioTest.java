@@ -74,7 +74,7 @@ class ScenarioTest {
     }
 
     @Test
-    void listsTheBuiltInOnesByModel() {
+    void listsBuiltInScenariosByModel() {
         var run = Run.of("scenario");
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("paxos\n    "), run.out());
@@ -85,7 +85,7 @@ class ScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"vote-carried-over", "paxos/vote-carried-over"})
-    void tellsABuiltInOne(String name) {
+    void replaysABuiltInScenario(String name) {
         var run = Run.of("scenario", name);
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().startsWith("A vote is carried over\n"), run.out());
@@ -95,7 +95,7 @@ class ScenarioTest {
     }
 
     @Test
-    void tellsAFile() throws IOException {
+    void replaysAScenarioFile() throws IOException {
         var run = Run.of("scenario", file(STORY));
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.out().contains("   2  host0  Grant  sent Transfer[epoch=2]"), run.out());
@@ -110,7 +110,7 @@ class ScenarioTest {
                     ' == false'  | 0  | right | Replayed: 1 step, 1 assertion, 1 right answer
                     ' == true'   | 17 | wrong | my.scenario:9: ask: host0.held == true is wrong
                     """)
-    void aQuestionIsJudgedWithoutTellingItsAnswer(
+    void answerIsGradedWithoutRevealingTheSolution(
             String answer, int exit, String result, String words) throws IOException {
         var asked = file(STORY + "ask: host0.held" + answer + "\n");
         var run = Run.of("scenario", asked);
@@ -126,7 +126,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aWayOnIsNoWayToAnAnswer() throws IOException {
+    void followUpSearchDoesNotRevealAnswers() throws IOException {
         var run =
                 Run.of(
                         "scenario",
@@ -138,7 +138,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aModelBesideTheFileIsFound() throws IOException {
+    void modelIsResolvedRelativeToTheScenarioFile() throws IOException {
         Files.writeString(folder.resolve("Lamp.java"), LAMP);
         var story =
                 """
@@ -163,7 +163,7 @@ class ScenarioTest {
                     check: host0.held == false | check: violates HolderIsLast | failed: the claim holds
                     model: lock                | model: lock:keeps-the-lock | claim HolderIsLast is violated by
                     """)
-    void whatIsNoLongerSoEndsWith17(String old, String changed, String why) throws IOException {
+    void outdatedScenarioExitsWithStatus17(String old, String changed, String why) throws IOException {
         var run = Run.of("scenario", file(STORY.replace(old, changed)));
         assertEquals(17, run.exit(), run.out());
         assertTrue(run.out().replaceAll("\\s+", " ").contains(why), run.out());
@@ -178,7 +178,7 @@ class ScenarioTest {
                     model: lock  | model: lok      | Did you mean lock?
                     model: lock  | model: lock\\nset: hosts=0  | hosts=0 is out of range
                     """)
-    void whatCannotBeReadIsRefused(String old, String changed, String why) throws IOException {
+    void malformedScenarioIsRejected(String old, String changed, String why) throws IOException {
         var run = Run.of("scenario", file(STORY.replace(old, changed.replace("\\n", "\n"))));
         assertEquals(151, run.exit(), run.out());
         assertTrue(
@@ -190,14 +190,14 @@ class ScenarioTest {
     }
 
     @Test
-    void aNameThatThereIsNotIsGuessedAt() {
+    void unknownScenarioNameGetsASuggestion() {
         var run = Run.of("scenario", "vote-caried-over");
         assertEquals(151, run.exit());
         assertTrue(run.err().contains("Did you mean vote-carried-over?"), run.err());
     }
 
     @Test
-    void theShortestWayOnIsWrittenAsAScenarioIs() throws IOException {
+    void shortestContinuationIsPrintedInScenarioSyntax() throws IOException {
         var whole = folder.resolve("whole.scenario");
         var run =
                 Run.of(
@@ -233,12 +233,12 @@ class ScenarioTest {
                     lock                     | --until           | host0.epoch == 100     | 18
                     lock                     | --until           | host0                  | 151
                     """)
-    void aModelIsABeginningToo(String model, String option, String value, int exit) {
+    void searchCanStartFromAModelWithoutAScenario(String model, String option, String value, int exit) {
         assertEquals(exit, Run.of("scenario", model, option, value).exit());
     }
 
     @Test
-    void boundsThatWereGivenAreKept() throws IOException {
+    void savedScenarioKeepsTheGivenBounds() throws IOException {
         var kept = folder.resolve("kept.scenario");
         var run =
                 Run.of(
@@ -256,7 +256,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aSearchThatIsCutEndsWith78() {
+    void incompleteSearchExitsWithStatus78() {
         var run = Run.of("scenario", "lock", "--until", "host0.epoch == 4", "--max-depth", "3");
         assertEquals(78, run.exit());
         var expected = "Not found: a state where host0.epoch == 4.";
@@ -264,7 +264,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aCounterexampleIsKeptAsAScenario() throws IOException {
+    void counterexampleCanBeSavedAsAScenario() throws IOException {
         var kept = folder.resolve("bug.scenario");
         var check =
                 Run.of(
@@ -284,7 +284,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aDeadlockIsKeptToo() throws IOException {
+    void deadlockCanBeSavedAsAScenario() throws IOException {
         var kept = folder.resolve("stuck.scenario");
         assertEquals(11, Run.of("check", "philosophers", "--scenario", kept.toString()).exit());
         assertTrue(Files.readString(kept).contains("\ncheck: stuck\n"));
@@ -292,7 +292,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aWalkIsKeptToo() throws IOException {
+    void simulatedTraceCanBeSavedAsAScenario() throws IOException {
         var kept = folder.resolve("walk.scenario");
         var walk =
                 Run.of(
@@ -307,7 +307,7 @@ class ScenarioTest {
     }
 
     @Test
-    void whereNothingWasFoundNothingIsWritten() {
+    void noScenarioIsSavedWithoutACounterexample() {
         var kept = folder.resolve("none.scenario");
         var run = Run.of("check", "lock", "--scenario", kept.toString());
         assertEquals(0, run.exit());
@@ -316,7 +316,7 @@ class ScenarioTest {
     }
 
     @Test
-    void theObjectHasItsKeysInOrder() throws IOException {
+    void jsonKeysAreInOrder() throws IOException {
         var json = Run.of("scenario", file(STORY), "--format", "json").json();
         assertEquals(
                 List.of(
@@ -340,7 +340,7 @@ class ScenarioTest {
     }
 
     @Test
-    void theTraceIsAcceptedByTheModel() throws IOException {
+    void exportedTraceIsAcceptedByTheModel() throws IOException {
         var trace = folder.resolve("told.itf.json").toString();
         assertEquals(0, Run.of("scenario", file(STORY), "--trace", trace).exit());
         assertEquals(0, Run.of("trace", trace).exit());

@@ -15,7 +15,7 @@ class SimulateTest {
     @TempDir private Path folder;
 
     @Test
-    void theSameSeedTakesTheSameWalks() {
+    void sameSeedGivesTheSameRandomWalks() {
         var once = simulate("lock:keeps-the-lock", "7");
         var again = simulate("lock:keeps-the-lock", "7");
         var other = simulate("lock:keeps-the-lock", "8");
@@ -46,7 +46,7 @@ class SimulateTest {
     }
 
     @Test
-    void findingNothingIsNotHolding() {
+    void simulationWithoutViolationIsNotReportedAsHolding() {
         var run = Run.of("simulate", "two-phase-commit", "--walks", "20");
         assertEquals(78, run.exit(), run.err());
         assertTrue(run.out().contains("20 walks"), run.out());
@@ -55,7 +55,7 @@ class SimulateTest {
     }
 
     @Test
-    void whatTheWalksSayNothingOfIsNamed() {
+    void claimsThatSimulationCannotCheckAreNamed() {
         var run = Run.of("simulate", "lock", "--set", "fair=true", "--seed", "1");
         assertEquals(78, run.exit(), run.err());
         var said = run.out().replaceAll("\\s+", " ");
@@ -86,7 +86,7 @@ class SimulateTest {
     }
 
     @Test
-    void gettingStuckIsADeadlockUnlessItIsIgnored() {
+    void stuckWalkIsADeadlockUnlessDeadlocksAreIgnored() {
         var stuck = Run.of("simulate", "philosophers", "--walks", "1000", "--seed", "1");
         assertEquals(11, stuck.exit(), stuck.out());
         var ignored = Run.of("simulate", "philosophers", "--walks", "5", "--deadlock", "off");

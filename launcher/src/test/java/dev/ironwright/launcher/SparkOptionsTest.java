@@ -40,7 +40,7 @@ class SparkOptionsTest {
         "--checkpoint, mock:///search, only a cluster search can save its checkpoint at a URL",
         "--partitions, 8, --partitions requires --cluster",
     })
-    void anOptionRequiresACluster(String option, String value, String message) {
+    void sparkOptionWithoutClusterIsRejected(String option, String value, String message) {
         var run = Run.of("check", "lock", option, value);
         assertEquals(151, run.exit());
         assertTrue(run.err().contains(message), run.err());

@@ -47,7 +47,7 @@ class StatesTest {
         "die-hard, ''",
         "leader-vote, voters=1"
     })
-    void aMachineHasTheStepsThatHappenAndNoOthers(String model, String setting) {
+    void stateMachineDiagramHasExactlyTheReachableTransitions(String model, String setting) {
         var bound = setting.split("=", 2);
         var settings = setting.isEmpty() ? Map.<String, String>of() : Map.of(bound[0], bound[1]);
         var instance =
@@ -176,7 +176,7 @@ class StatesTest {
     }
 
     @Test
-    void aServerIsFollowerCandidateAndLeader(@TempDir Path folder) throws IOException {
+    void raftServerDiagramHasFollowerCandidateAndLeader(@TempDir Path folder) throws IOException {
         var file = folder.resolve("raft.mmd");
         var run =
                 Run.of(
@@ -201,7 +201,7 @@ class StatesTest {
 
     /// Each state that a search counts is a node, with no more said of it than tells it from the others.
     @Test
-    void theWholeSystemIsAGraph(@TempDir Path folder) throws IOException {
+    void globalStatesAreExportedAsAGraph(@TempDir Path folder) throws IOException {
         var file = folder.resolve("lock.puml");
         var run =
                 Run.of(
@@ -224,7 +224,7 @@ class StatesTest {
 
     /// A limit on levels holds for the graph; one on states does not make a large system small.
     @Test
-    void aSearchThatIsCutShowsNoStateWithoutItsSteps() {
+    void truncatedGraphOmitsUnexpandedStates() {
         var system = List.of("--host", "system", "--format", "json");
         var levels = Run.of(with(system, "states", "lock", "--max-depth", "3"));
         assertEquals(3, levels.json().getAsJsonArray("nodes").size(), levels.err());

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,16 +46,16 @@ class TraceFilesTest {
                 "leader-vote",
                 "abd-register"
             })
-    void aRandomWalkIsAcceptedAsItWas(String model) {
+    void randomWalkSurvivesTraceFileRoundTrip(String model) {
         var instance = instance(model, Optional.empty());
         for (var seed = 0; seed < 3; seed++) {
-            assertAccepted(instance, walk(instance, seed));
+            assertAccepted(instance, walk(instance, Seeds.of(seed)));
         }
     }
 
     @ParameterizedTest
     @CsvSource({"UNORDERED", "UNORDERED_LOSSY", "ORDERED", "ORDERED_LOSSY"})
-    void soItIsOverEveryNetwork(Network network) {
+    void traceFileRoundTripWorksOnEveryNetwork(Network network) {
         var instance = instance("two-phase-commit", Optional.of(network));
         assertAccepted(instance, walk(instance, 1));
     }

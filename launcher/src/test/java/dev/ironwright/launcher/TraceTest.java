@@ -34,7 +34,7 @@ class TraceTest {
     }
 
     @Test
-    void isAcceptedByTheModelThatItNames() {
+    void traceIsAcceptedByItsOwnModel() {
         var run = Run.of("trace", file.toString());
         assertEquals(0, run.exit(), run.err());
         assertTrue(
@@ -45,7 +45,7 @@ class TraceTest {
     }
 
     @Test
-    void isRefusedByTheModelWithoutTheBugWhichSaysWhereItDiffers() {
+    void correctModelRejectsABuggyTraceAndShowsTheDifference() {
         var run = Run.of("trace", file.toString(), "lock");
         assertEquals(17, run.exit());
         assertTrue(run.out().contains("Not accepted at state 2: host0 Grant"), run.out());
@@ -61,7 +61,7 @@ class TraceTest {
                     "action":"Accept"      | "action":"Steal"     | host1 Steal does not lead to this state
                     "index":0},"hosts":{"#map":[["host0",{"held":true | "index":0},"hosts":{"#map":[["host0",{"held":false | has no such initial state
                     """)
-    void saysWhyAChangedTraceIsRefused(String old, String changed, String why) throws IOException {
+    void editedTraceIsRejectedWithAReason(String old, String changed, String why) throws IOException {
         var text = Files.readString(file);
         assertTrue(text.contains(old), text);
         Files.writeString(file, text.replace(old, changed));
@@ -71,7 +71,7 @@ class TraceTest {
     }
 
     @Test
-    void saysWhichReasonDisabledAnAction() throws IOException {
+    void disabledActionIsReportedWithItsReason() throws IOException {
         var text = Files.readString(file);
         var lines = text.lines().toList();
         var states = lines.subList(4, 7);
@@ -102,7 +102,7 @@ class TraceTest {
                     {"states":[{"x":{"#bigint":"1"}}]}             | expected the key "hosts"
                     nonsense                                       | expected a JSON object
                     """)
-    void refusesWhatIsNoTrace(String text, String why) throws IOException {
+    void malformedTraceFileIsRejected(String text, String why) throws IOException {
         Files.writeString(file, text);
         var run = Run.of("trace", file.toString());
         assertEquals(151, run.exit());
@@ -110,14 +110,14 @@ class TraceTest {
     }
 
     @Test
-    void refusesAFileThatIsNotThere() {
+    void missingTraceFileIsRejected() {
         var run = Run.of("trace", folder.resolve("nothing.itf.json").toString());
         assertEquals(151, run.exit());
         assertTrue(run.err().contains("no such file"), run.err());
     }
 
     @Test
-    void showsWhereALoopBegins() throws IOException {
+    void lassoTraceMarksTheStartOfItsLoop() throws IOException {
         var text = Files.readString(file);
         Files.writeString(file, text.replace("  \"states\": [", "  \"loop\": 1,\n  \"states\": ["));
         var run = Run.of("trace", file.toString());
@@ -127,7 +127,7 @@ class TraceTest {
     }
 
     @Test
-    void printsWithoutAskingAModel() {
+    void traceCanBePrintedWithoutItsModel() {
         var run = Run.of("trace", file.toString(), "--no-replay");
         assertEquals(0, run.exit());
         assertTrue(!run.out().contains("Accepted"), run.out());

@@ -129,7 +129,7 @@ class VacuityTest {
     }
 
     @Test
-    void aModelWithoutGapsIsNotWarnedOf() throws IOException {
+    void nonVacuousModelGetsNoWarning() throws IOException {
         var run = check("boolean on", "boolean on");
         assertEquals(0, run.exit(), run.out() + run.err());
         assertEquals(List.of(), warnings(run));
@@ -152,7 +152,7 @@ class VacuityTest {
                     if (!self.on())               | if (true)                             | 0  | never-enabled Hear
                     allMatch(Lamp::on)            | allMatch(lamp -> lamps.size() > 2)    | 18 | not-reached AllOn
                     """)
-    void eachGapIsWarnedOf(String line, String instead, int exit, String warning)
+    void eachKindOfVacuityGetsAWarning(String line, String instead, int exit, String warning)
             throws IOException {
         var run = check(line, instead);
         assertEquals(exit, run.exit(), run.out() + run.err());
@@ -160,7 +160,7 @@ class VacuityTest {
     }
 
     @Test
-    void aGoalThatIsNotReachedComesWithItsReason() throws IOException {
+    void unreachedGoalIsReportedWithAReason() throws IOException {
         var run = check("if (self.on())", "if (self.on() || at.index() == 1)");
         assertEquals(18, run.exit(), run.out() + run.err());
         var obstacle = run.json().getAsJsonArray("obstacles").get(0).getAsJsonObject();
@@ -182,7 +182,7 @@ class VacuityTest {
     }
 
     @Test
-    void fairnessOfWhatIsNeverEnabledIsNamed() throws IOException {
+    void fairnessOfANeverEnabledActionGetsAWarning() throws IOException {
         var run =
                 check(
                         ".weaklyFair(Switch.class)",
@@ -194,7 +194,7 @@ class VacuityTest {
     }
 
     @Test
-    void fairnessWithoutWhichItHoldsAsWellIsNamed() throws IOException {
+    void unnecessaryFairnessGetsAWarning() throws IOException {
         var run = check(".weaklyFair(Switch.class)", ".weaklyFair(Switch.class, Hear.class)");
         assertEquals(0, run.exit(), run.out() + run.err());
         assertEquals("[\"weak fairness of Hear\"]", unneeded(run));
@@ -202,7 +202,7 @@ class VacuityTest {
     }
 
     @Test
-    void withoutTheFairnessThatMattersItDoesNotHold() throws IOException {
+    void livenessFailsWithoutTheRequiredFairness() throws IOException {
         var run = check(".weaklyFair(Switch.class)", ".weaklyFair(Hear.class)");
         assertEquals(13, run.exit(), run.out() + run.err());
     }

@@ -142,7 +142,7 @@ public final class Build {
         clear(app.resolve("lib"));
         clear(app.resolve("javafx"));
         clear(app.resolve("maven"));
-        if (!maven("-Pstart,-lint", "launcher")) {
+        if (!maven("-Pstart", "launcher")) {
             return FAILED;
         }
         // The parent POM of the libraries that `new` copies into projects.

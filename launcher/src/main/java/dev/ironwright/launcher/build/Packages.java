@@ -76,7 +76,7 @@ public final class Packages {
     /// @param args the folder of the checkout
     public static void main(String[] args) throws IOException, InterruptedException {
         var root = Path.of(args[0]).toAbsolutePath().normalize();
-        if (!new Build(root, System.err).maven("-Pstart,cluster,-lint", "launcher/spark")) {
+        if (!new Build(root, System.err).maven("-Pstart,cluster", "launcher/spark")) {
             System.exit(1);
         }
         new Packages(root).make();

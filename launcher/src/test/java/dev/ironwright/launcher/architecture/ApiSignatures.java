@@ -34,7 +34,8 @@ final class ApiSignatures {
 
     private ApiSignatures() {}
 
-    /// Prints the types of the public packages, and every type that their signatures expose.
+    /// Prints the types of the public packages, and every type outside the `internal` packages
+    /// that their signatures expose.
     static void main() throws IOException, ClassNotFoundException {
         var pending = new ArrayDeque<String>();
         ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses().stream()
@@ -43,7 +44,7 @@ final class ApiSignatures {
         var api = new TreeMap<String, Set<String>>();
         while (!pending.isEmpty()) {
             var type = load(pending.remove());
-            if (isAccessible(type) && !api.containsKey(type.getName())) {
+            if (isAccessible(type) && !type.getName().contains(".internal.") && !api.containsKey(type.getName())) {
                 var facts = facts(type);
                 api.put(type.getName(), facts);
                 PROJECT_TYPE

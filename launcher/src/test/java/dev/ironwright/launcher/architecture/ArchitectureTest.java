@@ -81,7 +81,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LAUNCHER")
-    void usesOnlyThePartsBelowIt(Part part) {
+    void moduleDependsOnlyOnLowerModules(Part part) {
         noClasses()
                 .that()
                 .resideInAPackage(part.packages())
@@ -96,7 +96,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyClassBelongsToAPart() {
+    void everyClassBelongsToAKnownModule() {
         var parts = Arrays.stream(Part.values()).map(Part::packages).toArray(String[]::new);
         classes()
                 .should()
@@ -135,7 +135,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void viewModelsHoldNoNodes() {
+    void viewModelsDoNotDependOnJavaFxNodes() {
         noClasses()
                 .that()
                 .haveSimpleNameEndingWith("ViewModel")
@@ -148,7 +148,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyOnePackageKnowsTheSolver() {
+    void onlyInductionDependsOnSolvers() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("dev.ironwright.invariants.induction..")
@@ -162,7 +162,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyOnePackageKnowsHowGraphsAreLaidOut() {
+    void onlyDiagramsDependOnTheLayoutLibrary() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("dev.ironwright.invariants.report.diagram..")
@@ -175,7 +175,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyReadersOfSourcesKnowTheParser() {
+    void onlyLoaderGeneratorAndMutatorDependOnJavaParser() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
@@ -191,7 +191,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void theMutatorOnlyWritesModels() {
+    void mutatorDoesNotDependOnTheGenerator() {
         noClasses()
                 .that()
                 .resideInAPackage("dev.ironwright.protocols.mutator..")

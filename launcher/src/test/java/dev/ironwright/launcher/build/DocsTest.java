@@ -64,7 +64,7 @@ class DocsTest {
     }
 
     @Test
-    void everyTestThatIsNamedExists() throws IOException {
+    void everyTestNamedInTheDocsExists() throws IOException {
         var tests = new HashSet<String>();
         for (var module :
                 List.of(

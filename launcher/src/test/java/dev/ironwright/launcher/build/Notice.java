@@ -17,7 +17,7 @@ record Notice(List<String> patterns) {
     }
 
     private static Notice between(String start, String end) throws IOException {
-        var text = Files.readString(Path.of("..", "NOTICE"));
+        var text = Files.readString(Path.of(System.getProperty("tests.root"), "NOTICE"));
         return new Notice(
                 text.substring(text.indexOf(start), text.indexOf(end))
                         .lines()

@@ -15,7 +15,7 @@ import java.util.List;
 class PackageVersionTest {
 
     @Test
-    void packagesHaveTheVersionThatTheProgramTells() throws IOException {
+    void packageVersionEqualsProgramVersion() throws IOException {
         assertEquals(Version.NUMBER, Packages.version(Path.of("..")));
     }
 

@@ -18,7 +18,7 @@ import java.util.jar.JarFile;
 final class StackMapsTest {
 
     @Test
-    void aLibraryOfJavaFiveRunsWithTheClassesOfALaterVersion(@TempDir Path folder)
+    void java5LibraryStillRunsAfterStackMapsAreAdded(@TempDir Path folder)
             throws Exception {
         var place = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
         var library = Files.copy(Path.of(place.toURI()), folder.resolve("picocli.jar"));

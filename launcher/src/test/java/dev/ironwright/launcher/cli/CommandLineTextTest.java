@@ -45,23 +45,23 @@ class CommandLineTextTest {
         "gen, generate",
         "wndow, window"
     })
-    void findsWhatWasMeant(String written, String meant) {
+    void misspelledNameGetsTheClosestSuggestion(String written, String meant) {
         assertEquals(Optional.of(meant), ClosestName.to(written, Commands.names()));
     }
 
     @Test
-    void doesNotGuessWildly() {
+    void dissimilarNameGetsNoSuggestion() {
         assertEquals(Optional.empty(), ClosestName.to("frobnicate", Commands.names()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nonsense", "holds:Claim", "deadlock:x", "violated "})
-    void refusesWhatIsNoVerdict(String text) {
+    void unknownExpectedVerdictIsRejected(String text) {
         assertThrows(OptionException.class, () -> Expectation.of(text));
     }
 
     @Test
-    void anUnreachedGoalMayBeNamed() {
+    void expectedVerdictMayNameAnUnreachedGoal() {
         var verdict = new Verdict.Unreached(List.of("A", "B"));
         assertTrue(Expectation.of("unreached").isMetBy(verdict));
         assertTrue(Expectation.of("unreached:B").isMetBy(verdict));

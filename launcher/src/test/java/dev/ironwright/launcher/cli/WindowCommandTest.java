@@ -19,7 +19,7 @@ import java.util.Set;
 class WindowCommandTest {
 
     @Test
-    void saysWhatWaylandAloneLacks() {
+    void waylandWithoutX11IsExplained() {
         var err = new ByteArrayOutputStream();
         var stream = new PrintStream(err, true, StandardCharsets.UTF_8);
         var around =
@@ -32,7 +32,7 @@ class WindowCommandTest {
     }
 
     @Test
-    void saysWhatToInstallOrSet() {
+    void missingLibraryOrDisplayIsReportedWithARemedy() {
         assertTrue(
                 WindowCommand.withoutToolkit("Unable to load glass GTK library.")
                         .contains("install libgtk-3-0"));
@@ -41,7 +41,7 @@ class WindowCommandTest {
     }
 
     @Test
-    void aFaultOfTheWindowIsNoMissingLibrary() {
+    void windowBugIsNotReportedAsAMissingLibrary() {
         assertTrue(WindowCommand.isOfToolkit(new UnsatisfiedLinkError("libgtk-3.so.0")));
         assertFalse(WindowCommand.isOfToolkit(new UnsupportedOperationException()));
     }

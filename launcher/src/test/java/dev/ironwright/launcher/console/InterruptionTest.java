@@ -17,14 +17,14 @@ class InterruptionTest {
     }
 
     @Test
-    void beforeThereIsWorkItEndsTheProcessInWords() {
+    void interruptBeforeWorkExitsWithAMessage() {
         process.say(this::farewell);
         process.interrupt();
         assertEquals(List.of("no result", "ended"), events);
     }
 
     @Test
-    void workIsAskedToStopAndThenIsNotWaitedFor() {
+    void firstInterruptRequestsAStopAndSecondExits() {
         process.say(this::farewell);
         process.work(() -> events.add("stopped"));
         process.interrupt();
@@ -35,7 +35,7 @@ class InterruptionTest {
     }
 
     @Test
-    void whatIsBeingToldIsToldToItsEnd() {
+    void interruptDoesNotTruncateAReportBeingPrinted() {
         process.say(this::farewell);
         process.end();
         process.interrupt();

@@ -17,7 +17,7 @@ import java.util.Set;
 class ProcessEnvironmentTest {
 
     @Test
-    void onlyAStreamThatAPersonWatchesHasColours() {
+    void onlyTerminalStreamsUseColours() {
         var around =
                 new ProcessEnvironment(Map.of(), Set.of(ERR), ProcessEnvironment.Display.THERE);
         assertEquals(AnsiStyle.ANSI, around.ink(ERR));
@@ -26,7 +26,7 @@ class ProcessEnvironmentTest {
 
     @ParameterizedTest
     @CsvSource({"NO_COLOR, 1", "TERM, dumb"})
-    void whoWantsNoColoursGetsNone(String name, String value) {
+    void noColorVariableDisablesColours(String name, String value) {
         var around =
                 new ProcessEnvironment(
                         Map.of(name, value), Set.of(OUT), ProcessEnvironment.Display.THERE);
@@ -34,7 +34,7 @@ class ProcessEnvironmentTest {
     }
 
     @Test
-    void anEmptyNoColorWantsColours() {
+    void emptyNoColorVariableKeepsColours() {
         var around =
                 new ProcessEnvironment(
                         Map.of("NO_COLOR", ""), Set.of(OUT), ProcessEnvironment.Display.THERE);
@@ -52,7 +52,7 @@ class ProcessEnvironmentTest {
                     OTHER,           Linux,    Headless,  THERE
                     OTHER,           Mac OS X, '',        THERE
                     """)
-    void findsTheDisplay(
+    void detectsWhetherADisplayIsAvailable(
             String variable, String system, String platform, ProcessEnvironment.Display display) {
         assertEquals(
                 display, ProcessEnvironment.Display.of(Map.of(variable, ":0"), system, platform));

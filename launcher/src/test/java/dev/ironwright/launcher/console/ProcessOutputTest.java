@@ -28,7 +28,7 @@ class ProcessOutputTest {
     }
 
     @Test
-    void aReaderThatHasReadEnoughIsNoFailureAndAFullDiskIs() {
+    void brokenPipeIsIgnoredButFullDiskIsAFailure() {
         var pipe = failing("Broken pipe");
         pipe.println("more");
         assertFalse(pipe.checkError());
@@ -38,7 +38,7 @@ class ProcessOutputTest {
     }
 
     @Test
-    void whoClaimsItWritesAlone() throws Exception {
+    void claimedOutputDiscardsOtherWriters() throws Exception {
         var bytes = new ByteArrayOutputStream();
         var out = new ProcessOutput(bytes);
         assertTrue(out.claim());

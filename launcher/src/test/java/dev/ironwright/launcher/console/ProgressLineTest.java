@@ -19,7 +19,7 @@ class ProgressLineTest {
     private final AtomicLong clock = new AtomicLong();
 
     @Test
-    void intoAFileALineIsWrittenEveryFiveSeconds() {
+    void redirectedProgressIsWrittenEveryFiveSeconds() {
         var line = new ProgressLine(console(Set.of()), clock::get);
         for (var second = 1; second <= 11; second++) {
             var now = second;

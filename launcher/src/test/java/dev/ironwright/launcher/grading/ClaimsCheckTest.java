@@ -127,7 +127,7 @@ class ClaimsCheckTest {
     }
 
     @Test
-    void eachBugThatAClaimNoticesGivesItsShare() throws IOException {
+    void eachDetectedBugEarnsItsShareOfPoints() throws IOException {
         var outcome = outcome(ONE_HOLDER);
         assertEquals(5, outcome.of(10), outcome::toString);
         assertEquals("The claims detect 1 of 2 bugs.", outcome.message());
@@ -137,7 +137,7 @@ class ClaimsCheckTest {
     }
 
     @Test
-    void aClaimThatARightProtocolBreaksGivesNothing() throws IOException {
+    void claimViolatedByACorrectProtocolEarnsNoPoints() throws IOException {
         var never = ONE_HOLDER.replace("a.equals(b) ||", "a.state().passed() < 1 &&");
         var outcome = outcome(never);
         assertEquals(0, outcome.of(10));
@@ -151,7 +151,7 @@ class ClaimsCheckTest {
     }
 
     @Test
-    void aSearchThatIsCutHasShownNothing() throws IOException {
+    void incompleteSearchEarnsNoPoints() throws IOException {
         var outcome = outcome(ONE_HOLDER, Plan.DEFAULT.withMaxStates(2));
         assertEquals(0, outcome.of(10));
         assertTrue(
@@ -163,7 +163,7 @@ class ClaimsCheckTest {
     }
 
     @Test
-    void claimsAreNeededAndTheRestIsTheCourses() throws IOException {
+    void submissionMustHaveClaimsAndCannotChangeTheProtocol() throws IOException {
         assertEquals(
                 "The submission declares no claims.",
                 outcome("public interface MyClaims {}").message());

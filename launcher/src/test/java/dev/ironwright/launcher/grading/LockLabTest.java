@@ -15,7 +15,7 @@ import java.util.Map;
 class LockLabTest {
 
     @Test
-    void theHandoutHasNoPointsYetAndOneHint() throws IOException {
+    void uneditedHandoutGetsNoPointsAndOneHint() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var handout = lab.lab().sources(Map.of()).stream();
         var gaps = handout.filter(file -> file.name().equals(lab.file())).findFirst().orElseThrow();
@@ -25,7 +25,7 @@ class LockLabTest {
     }
 
     @Test
-    void aLockWithoutALastTurnIsCutAtTheDepthOfEachLevel() throws IOException {
+    void unboundedLockStopsAtEachLevelsDepthLimit() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var outcomes = lab.outcomes(lab.with("self.turn() == bounds.lastTurn()", "false"));
         assertTrue(outcomes.stream().allMatch(each -> each.verdict().equals("holds-within")));
@@ -34,7 +34,7 @@ class LockLabTest {
     }
 
     @Test
-    void hiddenClaimsAreToldByNameWithoutATrace() throws IOException {
+    void hiddenClaimsAreReportedByNameWithoutATrace() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var outcome =
                 lab.outcomes(lab.with("new LockLab.Taken(turn)", "new LockLab.Taken(turn - 1)"))
@@ -55,7 +55,7 @@ class LockLabTest {
                     record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would hide a deadlock; remove it from the submission
                     interface Invariant { boolean holds(); } | a name used by the course's OneHolder is shadowed by a declaration in HandOver.java; rename that declaration
                     """)
-    void whatWouldChangeTheMeaningOfHoldsIsRefused(String record, String reason)
+    void submissionThatWeakensTheCheckIsRejected(String record, String reason)
             throws IOException {
         var lab = Answers.to("lock", 20_000);
         var answer = lab.with("if (turn <= self.turn())", "if (false)");
@@ -66,7 +66,7 @@ class LockLabTest {
     }
 
     @Test
-    void claimsOfAStudentCostNoPoints() throws IOException {
+    void extraStudentClaimsCostNoPoints() throws IOException {
         var lab = Answers.to("lock", 20_000);
         var claim =
                 "record Never() implements Invariant { public boolean holds() { return false; } }";

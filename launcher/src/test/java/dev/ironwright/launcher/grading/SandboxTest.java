@@ -18,14 +18,14 @@ class SandboxTest {
     @TempDir private Path folder;
 
     @Test
-    void whereTheProgramIsMissingThereIsNone() {
+    void missingSandboxProgramLeavesTheCommandUnchanged() {
         var sandbox = Sandbox.of("no-such-program");
         assertFalse(sandbox.isThere());
         assertEquals(List.of("java"), sandbox.around(folder, List.of("java")));
     }
 
     @Test
-    void aProcessWritesToItsFolderAlone() throws IOException, InterruptedException {
+    void sandboxedProcessCanWriteOnlyToItsOwnFolder() throws IOException, InterruptedException {
         var sandbox = Sandbox.find();
         assumeTrue(sandbox.isThere(), "bubblewrap does not work here");
         var own = Files.createDirectory(folder.resolve("own"));

@@ -92,7 +92,7 @@ class ScenarioCheckTest {
     }
 
     @Test
-    void whoeverDeletesAQuestionOrChangesTheModelEarnsNothing() throws IOException {
+    void deletingAQuestionOrChangingTheModelEarnsNoPoints() throws IOException {
         var deleted = ASKED.replaceAll("ask: .*\n", "");
         assertEquals(0, outcomes("explain.scenario", deleted).getFirst().of(10));
         var other = "Mine\n\nmodel: lock\nset: hosts=5\n\nask: host0.held == true\n";
@@ -116,7 +116,7 @@ class ScenarioCheckTest {
                     host0: Grant                                                                   | 0 | The scenario must violate MutualExclusion, but does not.
                     host1: Grant; check: violates MutualExclusion                                  | 0 | The model does not allow this execution.
                     """)
-    void anExecutionShowsThatAClaimIsFalse(String lines, int points, String message)
+    void executionThatViolatesTheClaimEarnsPoints(String lines, int points, String message)
             throws IOException {
         var text = "Found\n\nmodel: lock\nset: hosts=3\n\n" + lines.replace("; ", "\n");
         var outcome = outcomes("found.scenario", text).getLast();
@@ -125,14 +125,14 @@ class ScenarioCheckTest {
     }
 
     @Test
-    void aModelIsNamedAfterItsStudent() throws IOException {
+    void perStudentModelIsSelectedByStudentName() throws IOException {
         var own = LAB.replace("lock:keeps-the-lock", "broken/*.jar");
         var outcome = outcomes(own, "found.scenario", "Found\n\nmodel: lock\n").getLast();
         assertEquals(List.of("the lab has no broken/anna.jar for anna"), outcome.detail());
     }
 
     @Test
-    void questionsThatTheModelCannotAnswerAreAFaultOfTheLab() throws IOException {
+    void unanswerableQuestionIsALabError() throws IOException {
         var outcome =
                 outcomes(
                                 LAB.replace(

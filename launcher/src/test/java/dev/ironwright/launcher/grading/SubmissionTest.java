@@ -84,7 +84,7 @@ class SubmissionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16", "UTF-16LE", "UTF-16BE"})
-    void decodesText(String charset) throws IOException {
+    void decodesSourceFilesInCommonEncodings(String charset) throws IOException {
         var text = "// Jürgen’s solution\r\n" + CODE;
         var submission = read(Map.of(FILE, text.getBytes(Charset.forName(charset))));
         assertEquals(Map.of(FILE, text), submission.files());

@@ -34,7 +34,7 @@ class CoverageTextTest {
                             new ClaimCoverage("SomeConstraint", 0)));
 
     @Test
-    void tellsOfActionsWithTheirReasonsAndOfClaims() {
+    void listsActionsDisabledReasonsAndClaims() {
         assertEquals(
                 """
                   action         enabled      new states
@@ -52,7 +52,7 @@ class CoverageTextTest {
     }
 
     @Test
-    void warnsOfWhatNeverHappenedOnceEverythingWasExplored() {
+    void completeSearchWarnsOfActionsNeverEnabled() {
         assertEquals(
                 List.of(
                         "Warning: Grant was never enabled, most often because: often.",
@@ -74,7 +74,7 @@ class CoverageTextTest {
     }
 
     @Test
-    void aViolationSaysNothingOfWhatWasNotMet() {
+    void violationSuppressesCoverageWarnings() {
         assertEquals(
                 List.of(),
                 warnings(
@@ -84,7 +84,7 @@ class CoverageTextTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLimitStillWarnsUnlessSomebodyStoppedTheSearch(Verdict.Limit limit) {
+    void limitedSearchWarnsButCancelledSearchDoesNot(Verdict.Limit limit) {
         var lines = limit == Verdict.Limit.CANCELLED ? 0 : 2;
         var verdict = new Verdict.HoldsWithin(limit, 3, List.of());
         assertEquals(lines, warnings(Reports.of(verdict, COVERAGE, Reports.LOCK)).size());

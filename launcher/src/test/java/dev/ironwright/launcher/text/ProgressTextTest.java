@@ -43,7 +43,7 @@ class ProgressTextTest {
     }
 
     @Test
-    void aSearchThatGrowsTooLargeSaysHowLargeAfterSomeSeconds() {
+    void fastGrowingSearchShowsASizeForecast() {
         var lines =
                 written(
                         1,
@@ -64,7 +64,7 @@ class ProgressTextTest {
     }
 
     @Test
-    void oneThatEndsSoonDoesNot() {
+    void nearlyFinishedSearchShowsNoSizeForecast() {
         var lines = written(1, 11, 60, 200, 500, 900, 1_200, 1_400, 1_500, 1_540);
         assertTrue(lines.stream().noneMatch(line -> line.contains("in all")), lines::toString);
     }

@@ -73,12 +73,12 @@ class VerdictSentenceTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void saysNoMoreThanWasFound(Row row) {
+    void sentenceDoesNotOverstateTheVerdict(Row row) {
         assertEquals(row.sentence(), sentence(row.verdict(), AnsiStyle.NONE));
     }
 
     @Test
-    void holdingIsGreenAndStoppingEarlyIsNot() {
+    void onlyACompletePassingSearchIsGreen() {
         assertEquals("\033[1;32mHolds: ", start(new Verdict.Holds()));
         assertEquals(
                 "\033[1;33mNo violation ",
@@ -86,7 +86,7 @@ class VerdictSentenceTest {
     }
 
     @Test
-    void aModelWithoutClaimsIsNotPraised() {
+    void modelWithoutClaimsIsNotReportedAsCorrect() {
         var lock = Reports.LOCK.model();
         var silent =
                 new Model(lock.type(), lock.bounds(), lock.actions(), List.of())

@@ -28,7 +28,7 @@ class CheckpointArgumentsTest {
     }
 
     @Test
-    void keepsWhatWasAskedForAndNotWhereItIsSaved() {
+    void savedArgumentsOmitTheCheckpointLocation() {
         assertEquals(
                 List.of("lock", "--set", "hosts=3", "--set", "lastEpoch=2", "--exact"),
                 kept(
@@ -43,7 +43,7 @@ class CheckpointArgumentsTest {
     }
 
     @Test
-    void keepsFilesByTheirWholePathWithTheirVariant() {
+    void modelFilesAreSavedWithAbsolutePathAndVariant() {
         var pom = Path.of("pom.xml").toAbsolutePath().toString();
         assertEquals(List.of(pom + ":bug"), kept("pom.xml:bug"));
         assertEquals(List.of("lock", "--trace", pom), kept("lock", "--trace", "pom.xml"));
@@ -51,7 +51,7 @@ class CheckpointArgumentsTest {
 
     /// As it was once kept, where a folder had the protocol's name.
     @Test
-    void aFolderThatIsNoModelStandsForItsNamesake() throws IOException {
+    void folderWithoutAModelResolvesToTheBuiltInOfThatName() throws IOException {
         var namesake = Files.createDirectory(folder.resolve("lock")).toString();
         var later = Map.of("--workers", List.of("2"));
         assertEquals(

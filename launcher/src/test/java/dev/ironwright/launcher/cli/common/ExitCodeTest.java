@@ -33,7 +33,7 @@ class ExitCodeTest {
     }
 
     @Test
-    void everyVerdictHasItsNumber() {
+    void everyVerdictMapsToItsExitCode() {
         assertEquals(0, number(new Verdict.Holds()));
         assertEquals(11, number(new Verdict.Deadlock(TRACE)));
         assertEquals(12, number(new Verdict.Violated("Never", new Never(), TRACE)));
@@ -42,7 +42,7 @@ class ExitCodeTest {
 
     @ParameterizedTest
     @EnumSource
-    void stoppingEarlyIsNeverZero(Verdict.Limit limit) {
+    void incompleteSearchNeverExitsWithZero(Verdict.Limit limit) {
         var expected = limit == Verdict.Limit.CANCELLED ? 130 : 78;
         assertEquals(expected, number(new Verdict.HoldsWithin(limit, 3, List.of())));
     }
@@ -73,7 +73,7 @@ class ExitCodeTest {
     }
 
     @Test
-    void noNumberMeansTwoThings() {
+    void exitCodesAreDistinct() {
         var numbers = Arrays.stream(ExitCode.values()).map(ExitCode::number).toList();
         assertEquals(numbers.size(), new HashSet<>(numbers).size());
     }

@@ -23,7 +23,7 @@ class ParsedOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"500ms, 500", "60s, 60000", "5m, 300000", "1h, 3600000"})
-    void readsTimes(String text, long millis) {
+    void parsesDurations(String text, long millis) {
         assertEquals(
                 Optional.of(Duration.ofMillis(millis)),
                 given("check", "lock", "--max-time", text).time("--max-time"));
@@ -31,21 +31,21 @@ class ParsedOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"60", "0s", "-1s", "1d", "s", "1.5s", "99999999999s"})
-    void refusesOtherTimes(String text) {
+    void rejectsMalformedDurations(String text) {
         var options = given("check", "lock", "--max-time=" + text);
         var thrown = assertThrows(OptionException.class, () -> options.time("--max-time"));
         assertTrue(thrown.getMessage().contains("--max-time: " + text), thrown.getMessage());
     }
 
     @Test
-    void readsSettingsOfWhichTheLastCounts() {
+    void lastOfRepeatedSettingsWins() {
         var options = given("check", "x", "--set", "ids=3,1,2", "--set=n=1", "--set", "n=a=b");
         assertEquals(Map.of("ids", "3,1,2", "n", "a=b"), options.settings("--set"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-3", "many", "99999999999"})
-    void refusesWhatIsNoCount(String text) {
+    void rejectsMalformedCounts(String text) {
         var options = given("check", "x", "--workers=" + text);
         assertThrows(OptionException.class, () -> options.number("--workers"));
     }
@@ -58,7 +58,7 @@ class ParsedOptionsTest {
     }
 
     @Test
-    void whatWasNotGivenIsNotThere() {
+    void omittedOptionsAreEmpty() {
         var options = given("check", "x");
         assertEquals(Optional.empty(), options.text("--trace"));
         assertEquals(Optional.empty(), options.network("--network"));
@@ -67,7 +67,7 @@ class ParsedOptionsTest {
     }
 
     @Test
-    void readsNetworks() {
+    void parsesNetworkNames() {
         assertEquals(
                 Optional.of(Network.UNORDERED_LOSSY),
                 given("check", "x", "--network", "unordered-lossy").network("--network"));

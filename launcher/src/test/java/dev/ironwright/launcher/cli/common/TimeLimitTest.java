@@ -28,12 +28,12 @@ class TimeLimitTest {
     }
 
     @Test
-    void whatIsDoneInTimeIsThere() {
+    void returnsTheResultOfATaskThatFinishesInTime() {
         assertEquals(Optional.of(7), new TimeLimit(LONG, control).wait("test", () -> 7));
     }
 
     @Test
-    void anInterruptLeavesIt() {
+    void interruptAbandonsTheTask() {
         var limit = new TimeLimit(LONG, control);
         assertEquals(
                 Optional.empty(),
@@ -46,20 +46,20 @@ class TimeLimitTest {
     }
 
     @Test
-    void soDoesTheTimeLimit() {
+    void expiredTimeLimitAbandonsTheTask() {
         var limit = new TimeLimit(Duration.ofMillis(20), control);
         assertEquals(Optional.empty(), limit.wait("test", this::hang));
     }
 
     @Test
-    void aModelThatIsNotLoadedInTimeIsAFailureOfItsOwn() {
+    void loadTimeoutIsReportedAsADistinctFailure() {
         var limit = new TimeLimit(Duration.ofMillis(20));
         var thrown = assertThrows(Failure.class, () -> limit.load(this::hang));
         assertEquals(ExitCode.LIMIT, thrown.exit());
     }
 
     @Test
-    void whatItThrowsIsThrownOn() {
+    void exceptionOfTheTaskIsRethrown() {
         var limit = new TimeLimit(LONG, control);
         assertThrows(
                 Failure.class,

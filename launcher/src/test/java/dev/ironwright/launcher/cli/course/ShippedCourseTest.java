@@ -39,7 +39,7 @@ class ShippedCourseTest {
     }
 
     @Test
-    void aCopyReplacesNothing(@TempDir Path folder) throws IOException {
+    void copyingTheCourseOverwritesNoFile(@TempDir Path folder) throws IOException {
         var mine = Files.createDirectories(folder.resolve("docs")).resolve("window.md");
         Files.writeString(mine, "mine");
         assertThrows(Failure.class, () -> course.copyTo(folder));

@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 class StartStateTest {
 
     @Test
-    void aNumberBehindTheFileIsAState() {
+    void numericSuffixSelectsAStateOfTheTraceFile() {
         assertEquals(
                 new StartState("x.itf.json", OptionalInt.of(3)), StartState.parse("x.itf.json:3"));
         assertEquals(
@@ -24,7 +24,7 @@ class StartStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.itf.json:-1", "x.itf.json:99999999999"})
-    void aNumberThatNoStateHasIsNoPartOfTheName(String text) {
+    void invalidStateNumberIsNotTreatedAsPartOfTheFileName(String text) {
         var thrown = assertThrows(Failure.class, () -> StartState.parse(text));
         assertTrue(thrown.getMessage().contains("numbered from 1"), thrown.getMessage());
     }

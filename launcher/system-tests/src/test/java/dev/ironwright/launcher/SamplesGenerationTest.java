@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static dev.ironwright.launcher.LocalHosts.NOW;
 import static dev.ironwright.launcher.LocalHosts.sent;
 import static dev.ironwright.launcher.LocalHosts.servers;
@@ -128,7 +129,7 @@ class SamplesGenerationTest {
 
     @ParameterizedTest
     @MethodSource("madeOfHosts")
-    void everyReachedCellAnswersAlike(String name) {
+    void generatedCodeMatchesEveryExploredTransition(String name) {
         var loaded = Loader.load(name);
         var settings = settings(MADE_OF_HOSTS.getOrDefault(name, ""));
         var report = explored(loaded, settings);
@@ -140,7 +141,7 @@ class SamplesGenerationTest {
 
     @ParameterizedTest
     @MethodSource("large")
-    void everyCellOfAPartAnswersAlike(String name) {
+    void generatedCodeMatchesEveryTransitionOfAPartialSearch(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, Map.of(), STATES);
         var checked = check(loaded, GeneratedSamples.of(name), report);
@@ -152,7 +153,7 @@ class SamplesGenerationTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeVariants")
-    void everyCellOfAVariantAnswersAlike(String name) {
+    void generatedCodeOfAVariantMatchesEveryTransition(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, loaded.variant().orElseThrow().settings(), 10 * STATES);
         var checked = check(loaded, Generator.generate(loaded), report);
@@ -163,7 +164,7 @@ class SamplesGenerationTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("variants")
-    void aSeededBugIsGeneratedAsItIs(String name) {
+    void generatedCodePreservesASeededBug(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, loaded.variant().orElseThrow().settings());
         var checked = check(loaded, Generator.generate(loaded), report);
@@ -192,12 +193,12 @@ class SamplesGenerationTest {
     /// twin that is told the same things does the same.
     @ParameterizedTest
     @MethodSource("all")
-    void hostsGoOnFromTheirState(String name) throws IOException {
+    void generatedHostsResumeFromTheirSavedState(String name) throws IOException {
         var code = GeneratedSamples.code(name);
         var servers = servers(name, code);
         var hosts = new LinkedHashMap<HostName, Host>();
         servers.forEach(each -> hosts.put(each, code.start(each, servers, Map.of())));
-        var random = new Random(7);
+        var random = Seeds.random(7);
         var letters = new ArrayList<Letter>();
         hosts.forEach((self, host) -> letters.addAll(sent(host, self)));
         // Some are lost on the way.
@@ -266,7 +267,7 @@ class SamplesGenerationTest {
     }
 
     @Test
-    void everyProtocolIsOneOrTheOther() {
+    void everySampleIsListedAsGeneratedOrRejected() {
         for (var entry : Library.builtIn().entries()) {
             var isMadeOfHosts = all().anyMatch(entry.name()::equals);
             assertEquals(isMadeOfHosts, isGenerated(entry.name()), entry::name);
@@ -284,7 +285,7 @@ class SamplesGenerationTest {
                     paxos-votes      | answer -> answer.ballot() == ballot | answer -> true | Phase2a
                     register-paxos   | out.send(in.source(), new Accepted(vote.ballot())); | ; | Vouch
                     """)
-    void aBrokenMethodIsCaughtByItsCell(String name, String right, String wrong, String action) {
+    void transitionComparisonDetectsABrokenGeneratedMethod(String name, String right, String wrong, String action) {
         var loaded = Loader.load(name);
         var report = explored(loaded, settings(MADE_OF_HOSTS.getOrDefault(name, "")));
         var broken = broken(GeneratedSamples.of(name), right, wrong);

@@ -34,6 +34,8 @@ class ReleaseTest {
     private static final Map<String, String> JDK =
             Map.of("IRONWRIGHT_JAVA_HOME", System.getProperty("java.home"));
 
+    private static final String URL = "https://github.com/OWNER/ironwright";
+
     @TempDir Path folder;
 
     @Test
@@ -45,7 +47,8 @@ class ReleaseTest {
                 "./mvnw",
                 "-B",
                 "-ntp",
-                "-Pstart,release,-lint",
+                "-Pstart,release",
+"-Drelease.url=" + URL,
                 "-Dmaven.install.skip",
                 "-DaltDeploymentRepository=rehearsal::" + repository.toUri(),
                 "deploy");
@@ -58,14 +61,15 @@ class ReleaseTest {
         for (var artifact : artifacts) {
             var base = group.resolve("%1$s/%2$s/%1$s-%2$s".formatted(artifact, Version.NUMBER));
             if (artifact.equals("ironwright")) {
-                assertTrue(Files.exists(Path.of(base + ".pom")));
+                assertTrue(Files.readString(Path.of(base + ".pom")).contains("<url>" + URL + "<"));
                 continue;
             }
             for (var suffix : List.of(".jar", "-sources.jar", "-javadoc.jar")) {
                 assertTrue(Files.exists(Path.of(base + suffix)), artifact + suffix);
             }
             var pom = Files.readString(Path.of(base + ".pom"));
-            for (var dependency : matches("<artifactId>(ironwright[^<]*)<", pom)) {
+            // Users do not resolve test dependencies.
+            for (var dependency : matches("<artifactId>(ironwright(?!-test-support)[^<]*)<", pom)) {
                 assertTrue(artifacts.contains(dependency), artifact + " needs " + dependency);
             }
         }
@@ -82,7 +86,7 @@ class ReleaseTest {
                 "remote",
                 "add",
                 "origin",
-                "https://github.com/OWNER/ironwright.git");
+                URL + ".git");
         run(
                 checkout,
                 JDK,

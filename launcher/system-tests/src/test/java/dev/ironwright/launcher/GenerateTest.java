@@ -18,7 +18,7 @@ class GenerateTest {
     @TempDir private Path folder;
 
     @Test
-    void writesAProjectAndSaysHowManyCellsAgree() {
+    void writesAProjectAndReportsTheNumberOfMatchingTransitions() {
         var out = folder.resolve("lock-service");
         var run = Run.of("generate", "lock", "--out", out.toString(), "--set", "lastEpoch=4");
         assertEquals(0, run.exit(), run.out() + run.err());
@@ -29,7 +29,7 @@ class GenerateTest {
     }
 
     @Test
-    void theReadmeOfTheProjectSaysHowItWasChecked() throws IOException {
+    void generatedReadmeDescribesHowTheCodeWasChecked() throws IOException {
         var out = folder.resolve("project");
         assertEquals(0, Run.of("generate", "lock", "--out", out.toString()).exit());
         var readme = Files.readString(out.resolve("README.md"));
@@ -37,7 +37,7 @@ class GenerateTest {
     }
 
     @Test
-    void refusesAModelThatIsNotMadeOfHostsAndMessages() {
+    void rejectsAModelThatIsNotMessagePassing() {
         var out = folder.resolve("jugs");
         var run = Run.of("generate", "die-hard", "--out", out.toString());
         assertEquals(151, run.exit());
@@ -46,7 +46,7 @@ class GenerateTest {
     }
 
     @Test
-    void doesNotOverwriteAFolderOfSomebodyElse() throws IOException {
+    void foreignOutputFolderIsNotOverwritten() throws IOException {
         Files.writeString(folder.resolve("precious.txt"), "mine");
         var run = Run.of("generate", "lock", "--out", folder.toString());
         assertEquals(151, run.exit(), run.out());
@@ -55,7 +55,7 @@ class GenerateTest {
     }
 
     @Test
-    void theCellsOfASearchThatALimitCutAreThoseItReached() {
+    void incompleteSearchComparesOnlyTheReachedTransitions() {
         var out = folder.resolve("part");
         var run = Run.of("generate", "paxos", "--out", out.toString(), "--max-states", "200");
         assertEquals(0, run.exit(), run.out() + run.err());
@@ -63,7 +63,7 @@ class GenerateTest {
     }
 
     @Test
-    void endsWithTheViolation() {
+    void violatedModelIsReportedInsteadOfGenerated() {
         var run = Run.of("generate", "lock:announces-the-next", "--out", folder.toString());
         assertTrue(run.verdict().contains("Violated: "), run.out());
     }
@@ -185,7 +185,7 @@ class GenerateTest {
             """;
 
     @Test
-    void whatIsWrittenByHandIsKeptWhenItDoesWhatTheModelDoes() throws IOException {
+    void handEditedCodeIsKeptIfItMatchesTheModel() throws IOException {
         var out = folder.resolve("lock");
         var host = out.resolve("src/main/java/lock/Host.java");
         assertEquals(0, Run.of("generate", "lock", "--out", out.toString()).exit());
@@ -204,7 +204,7 @@ class GenerateTest {
     }
 
     @Test
-    void whatIsWrittenByHandAndDoesSomethingElseIsToldByItsFirstStep() throws IOException {
+    void divergingHandEditedCodeIsReportedWithTheFirstDifferentStep() throws IOException {
         var out = folder.resolve("lock");
         var host = out.resolve("src/main/java/lock/Host.java");
         assertEquals(0, Run.of("generate", "lock", "--out", out.toString()).exit());

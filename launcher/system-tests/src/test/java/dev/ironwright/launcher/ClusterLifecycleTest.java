@@ -50,7 +50,7 @@ class ClusterLifecycleTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothingAcknowledgedIsLost(Service service) throws Exception {
+    void operatorCommandsLoseNoAcknowledgedWrite(Service service) throws Exception {
         var original = service.generate(folder);
         var upgraded = upgraded(service, original.code().protocol());
         assertNotEquals(original.code().codeDigest(), upgraded.code().codeDigest());

@@ -1,4 +1,6 @@
-package dev.ironwright.launcher.architecture;
+package dev.ironwright.launcher.build;
+
+import static dev.ironwright.launcher.build.Processes.ROOT;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,8 +18,6 @@ import java.util.List;
 
 /// Runs Maven with the project's lint configuration on sources with seeded faults.
 class LintTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath();
-
     private static final String FAULTY =
             """
             package planted;
@@ -139,7 +139,7 @@ class LintTest {
     private String assertFails(String goal, String... findings) throws Exception {
         var maven = ROOT.resolve(OS.WINDOWS.isCurrentOs() ? "mvnw.cmd" : "mvnw").toString();
         var process =
-                new ProcessBuilder(maven, "-B", "-ntp", "-Dlint.phase=none", goal)
+                new ProcessBuilder(maven, "-B", "-ntp", "-Plint", "-Dlint.phase=none", goal)
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .start();

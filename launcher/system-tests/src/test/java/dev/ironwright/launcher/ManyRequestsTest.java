@@ -55,7 +55,7 @@ class ManyRequestsTest {
 
     @Tag("long")
     @Test
-    void areForgottenOnceTheyAreAnswered() throws Exception {
+    void answeredRequestsDoNotAccumulateInMemory() throws Exception {
         var service = Service.IRON_RSL;
         var generated = service.generate(folder.resolve("classes"));
         var command = new ArrayList<>(generated.command());

@@ -40,7 +40,7 @@ class StartScriptTest {
         root = folder.resolve("Ärger mit Leerzeichen");
         for (var file :
                 List.of("ironwright", ".mvn/find-jdk.sh", ".mvn/find-locale.sh", ".mvn/start.sh")) {
-            write(file, Files.readString(Path.of("..", file)));
+            write(file, Files.readString(Processes.ROOT.resolve(file)));
         }
         write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
         write("jdk/bin/java", JAVA);
@@ -58,7 +58,7 @@ class StartScriptTest {
     }
 
     @Test
-    void givesTheSearchItsCollectorAndHeap() throws Exception {
+    void searchGetsTheTunedCollectorAndHeap() throws Exception {
         var words = start(Map.of("IRONWRIGHT_JAVA_OPTS", "-Da=1 -Db=2"), "check", "lock");
         assertTrue(words.contains("@" + root + "/.mvn/collector.options"));
         assertTrue(words.containsAll(List.of("-Xms256m", "-Da=1", "-Db=2")));
@@ -66,7 +66,7 @@ class StartScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"IRONWRIGHT_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
-    void aCollectorOrHeapOfTheUserTakesThePlaceOfOurs(String name) throws Exception {
+    void userCollectorOrHeapOptionOverridesTheDefault(String name) throws Exception {
         var words = start(Map.of(name, "-XX:+UseG1GC -Xmx100m"), "check", "lock");
         assertFalse(words.contains("@" + root + "/.mvn/collector.options"));
         assertFalse(words.contains("-Xms256m"));
@@ -74,13 +74,13 @@ class StartScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--memory 4g", "--memory=4g"})
-    void theHeapMayTakeWhatTheSearchMay(String option) throws Exception {
+    void memoryOptionSetsTheMaximumHeap(String option) throws Exception {
         var words = start(Map.of(), ("check lock " + option).split(" "));
         assertTrue(words.contains("-Xmx4g"));
     }
 
     @Test
-    void asksForHugePagesOnlyWhereThereAreSome() throws Exception {
+    void hugePagesAreRequestedOnlyIfSupported() throws Exception {
         var words = start(Map.of(), "check", "lock");
         assertEquals(
                 Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage")),
@@ -88,7 +88,7 @@ class StartScriptTest {
     }
 
     @Test
-    void theWindowHasItsToolkit() throws Exception {
+    void windowStartsWithJavaFxOnTheModulePath() throws Exception {
         var words = start(Map.of());
         assertTrue(words.contains("javafx.controls"));
         assertEquals(words, start(Map.of(), "window").subList(0, words.size()));

@@ -51,7 +51,7 @@ class RunCommandTest {
     }
 
     @Test
-    void aServerOfAClusterIsOneThatItHas() throws IOException {
+    void hostMissingFromTheClusterConfigurationIsRejected() throws IOException {
         var file = folder.resolve("cluster.conf");
         Files.writeString(file, "host.host0 = 127.0.0.1:7400\n");
         var run = Run.of("run", "lock", "--replica", "1", "--config", file.toString());
@@ -72,7 +72,7 @@ class RunCommandTest {
 
     /// Not even a launcher that is killed leaves servers behind.
     @Test
-    void serversEndWithTheLauncher() throws Exception {
+    void serversExitWhenTheLauncherExits() throws Exception {
         var launched =
                 CommandProcess.of(
                         List.of("run", "lock", "--transport", "udp", "--log", folder.toString()));

@@ -12,7 +12,7 @@ import java.util.Map;
 /// Runs the programs that the packaging tests need.
 final class Processes {
 
-    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    static final Path ROOT = Path.of(System.getProperty("tests.root"));
 
     private Processes() {}
 

@@ -20,7 +20,7 @@ class FullDiskTest {
     @TempDir Path folder;
 
     @Test
-    void aSearchThatIsSavedStopsAndGoesOnWhereThereIsRoom() throws Exception {
+    void checkpointedSearchStopsOnFullDiskAndResumesLater() throws Exception {
         var saved = folder.resolve("saved").toString();
         var full =
                 little(
@@ -43,7 +43,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aSearchThatMemoryHasNoRoomForStops() throws Exception {
+    void searchThatSpillsToAFullDiskStops() throws Exception {
         assertStopped(
                 little(
                         "check",

@@ -53,7 +53,7 @@ class ConformTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lock", "two-phase-commit", "lock-ring"})
-    void logsOfARunAgree(String model) throws IOException {
+    void logsOfARealRunConformToTheModel(String model) throws IOException {
         simulate(model);
         var run = Run.of("conform", logs().toString());
         assertEquals(0, run.exit(), () -> run.out() + run.err());
@@ -62,7 +62,7 @@ class ConformTest {
 
     @Tag("long") // because generating it is
     @Test
-    void ironRslAnswersClientsAsItsModelDoes() throws IOException {
+    void ironRslLogsConformToTheModel() throws IOException {
         try (var system = new SimulatedSystem("iron-rsl", Map.of(), logs())) {
             for (int number = 1; number <= 5; number++) {
                 assertEquals("" + number, system.ask("increment", 5000));
@@ -76,7 +76,7 @@ class ConformTest {
     /// The model does with a class of the user's what the hosts did with it.
     @Tag("long") // because generating iron-rsl is
     @Test
-    void followsAStateMachineOfTheUsers() throws Exception {
+    void logsWithAUserStateMachineConform() throws Exception {
         var file = folder.resolve("Longest.java");
         Files.writeString(file, LONGEST);
         var launched =
@@ -115,7 +115,7 @@ class ConformTest {
     }
 
     @Test
-    void findsALineThatWasChanged() throws IOException {
+    void detectsAnEditedLogLine() throws IOException {
         simulate("lock");
         var file = logs().resolve("host1.steps.jsonl");
         var lines = Files.readAllLines(file);
@@ -134,7 +134,7 @@ class ConformTest {
     }
 
     @Test
-    void findsAHostThatRunsAnotherVersion() throws IOException {
+    void detectsAHostThatRunsAnotherVersion() throws IOException {
         simulate("lock", "lock:forgets-the-epoch");
         var run = Run.of("conform", logs().toString(), "--format", "json");
         assertEquals(17, run.exit(), () -> run.out() + run.err());
@@ -142,7 +142,7 @@ class ConformTest {
     }
 
     @Test
-    void asksTheClaims() throws IOException {
+    void claimsAreCheckedOnLoggedStates() throws IOException {
         simulate("lock:hands-it-to-all");
         var run = Run.of("conform", logs().toString(), "lock:hands-it-to-all", "--format", "json");
         assertEquals(12, run.exit(), () -> run.out() + run.err());
@@ -150,7 +150,7 @@ class ConformTest {
     }
 
     @Test
-    void aPacketThatNobodySentIsADifference() throws IOException {
+    void receivingAnUnsentPacketIsADivergence() throws IOException {
         simulate("two-phase-commit");
         Files.writeString(
                 logs().resolve("transactionManager0.steps.jsonl"),
@@ -163,7 +163,7 @@ class ConformTest {
 
     /// A server may be stopped before it has written anything.
     @Test
-    void aHostThatHasWrittenNothingCountsAsOne() throws IOException {
+    void hostWithAnEmptyLogIsStillCounted() throws IOException {
         simulate("lock");
         var firstStep = Files.readAllLines(logs().resolve("host1.steps.jsonl")).subList(0, 2);
         for (var host : List.of("host1", "host2")) {
@@ -188,7 +188,7 @@ class ConformTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 17"})
-    void hostsGoOnFromTheStateThatTheyHad(boolean remember, int exit) throws IOException {
+    void restartedHostsContinueFromTheirLoggedState(boolean remember, int exit) throws IOException {
         try (var system = new SimulatedSystem("lock", Map.of(), logs())) {
             system.run(20);
             system.restart(remember);

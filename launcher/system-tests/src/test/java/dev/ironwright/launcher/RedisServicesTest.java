@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,7 +60,7 @@ class RedisServicesTest {
 
     @TempDir private Path folder;
 
-    private final Random random = new Random(1);
+    private final Random random = Seeds.random(1);
     private final Map<String, String> expected = new HashMap<>();
     private final List<RunningServer> servers = new ArrayList<>();
     private HostCode code;

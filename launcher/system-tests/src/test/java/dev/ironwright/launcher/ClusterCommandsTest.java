@@ -57,7 +57,7 @@ class ClusterCommandsTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyDiskIsReplacedUnderLoad(Service service) throws Exception {
+    void replacingEveryDiskUnderLoadLosesNoWrite(Service service) throws Exception {
         var code = code(service);
         try (var cluster = start(code, 3, service.parameters(300));
                 var load = new RecordedLoad(service, code, cluster.configuration)) {
@@ -198,7 +198,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void membersChangeAndTwoOfFiveAreReplaced() throws Exception {
+    void clusterSurvivesMembershipChangeAndReplacingTwoOfFiveServers() throws Exception {
         var service = Service.RAFT_SERVICE;
         try (var cluster = start(code(service), 5, service.parameters(300))) {
             cluster.run("request", "put", "x", "1");

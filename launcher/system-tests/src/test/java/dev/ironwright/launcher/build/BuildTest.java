@@ -66,7 +66,7 @@ class BuildTest {
     }
 
     @Test
-    void whatAKilledBuildLeftDoesNotKeepTheNextOneWaiting() throws Exception {
+    void killedBuildDoesNotBlockTheNextBuild() throws Exception {
         write("launcher/target/build.lock", "");
         write("launcher/target/building/pid", "1");
         write("launcher/target/ironwright/lib/half.jar", "");
@@ -75,7 +75,7 @@ class BuildTest {
     }
 
     @Test
-    void saysThatItCannotWrite() throws Exception {
+    void unwritableBuildFolderIsReported() throws Exception {
         write("launcher/target", "a file where a folder must be");
         assertEquals(153, build());
         assertTrue(said().contains("cannot build itself in " + root.resolve("launcher/target")));

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static dev.ironwright.launcher.LocalHosts.NOW;
 import static dev.ironwright.launcher.LocalHosts.servers;
 import static dev.ironwright.launcher.LocalHosts.told;
@@ -44,7 +45,7 @@ class RunningSamplesTest {
     private static final int STEPS = 1_000;
 
     @Test
-    void aStateOfAnotherHostIsRefused() {
+    void savedStateOfAnotherHostIsRejected() {
         var code = GeneratedSamples.code("two-phase-commit");
         var servers = servers("two-phase-commit", code);
         var first = servers.getFirst();
@@ -116,12 +117,12 @@ class RunningSamplesTest {
     /// Two clients write and read their own keys while a third moves all of them to and fro, and packets
     /// get lost.
     @Test
-    void ironKvKeepsEveryWriteThatItAnswered() {
+    void ironKvKeepsEveryAcknowledgedWrite() {
         var code = GeneratedSamples.code("iron-kv");
         var servers = servers("iron-kv", code);
         var hosts = new LinkedHashMap<HostName, Host>();
         servers.forEach(each -> hosts.put(each, code.start(each, servers, Map.of())));
-        var random = new Random(11);
+        var random = Seeds.random(11);
         var clients =
                 IntStream.range(0, 3)
                         .mapToObj(index -> new KvClient(code, servers, index, random))

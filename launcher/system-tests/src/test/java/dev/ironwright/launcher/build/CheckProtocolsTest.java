@@ -22,12 +22,12 @@ class CheckProtocolsTest {
 
     private static final Path TEMPLATE =
             Path.of(
-                    "../protocols/generator/src/main/resources/dev/ironwright/protocols/generator/project/messages");
+                    "../../protocols/generator/src/main/resources/dev/ironwright/protocols/generator/project/messages");
 
     @TempDir Path folder;
 
     @Test
-    void theSummaryShowsTheTraceOfWhatFails() throws Exception {
+    void summaryShowsTheTraceOfAFailingModel() throws Exception {
         assertEquals(1, check("", TEMPLATE.toString(), TEMPLATE + "/Ticket.java:keeps-it"));
         var summary = Files.readString(folder.resolve("summary.md"));
         assertTrue(summary.startsWith("- `" + TEMPLATE + "/Ticket.java` holds\n"), summary);
@@ -99,7 +99,7 @@ class CheckProtocolsTest {
         var words =
                 Stream.concat(
                         Stream.of(
-                                "../.ci/check-protocols",
+                                "../../.ci/check-protocols",
                                 folder.resolve("reports").toString(),
                                 "junit",
                                 "--workers 1 " + options),

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -203,22 +204,22 @@ class SimulatedServicesTest {
 
     @ParameterizedTest
     @CsvSource({"IRON_RSL, 20", "RAFT_SERVICE, 75"})
-    void areOneMachineToClients(Service service, int seeds) {
+    void servicesAreLinearizableUnderFaults(Service service, int seeds) {
         for (long seed = 0; seed < seeds; seed++) {
-            run(service, seed);
+            run(service, Seeds.of(seed));
         }
     }
 
     @Test
-    void areOneMachineWhileMembersChange() {
+    void raftIsLinearizableDuringMembershipChanges() {
         for (long seed = 0; seed < 40; seed++) {
-            changeMembers(seed);
+            changeMembers(Seeds.of(seed));
         }
     }
 
     /// What a service acknowledges must be on its disk.
     @Test
-    void anAnswerBeforeTheWriteIsNoticed() {
+    void simulationDetectsAReplyBeforeTheDiskWrite() {
         var failure =
                 assertThrows(
                         AssertionError.class,
@@ -234,7 +235,7 @@ class SimulatedServicesTest {
     /// A fault of the protocol itself, which the right model does not have.
     @Tag("long")
     @Test
-    void aReadThatAsksNobodyIsNoticed() throws IOException {
+    void simulationDetectsAReadWithoutAQuorum() throws IOException {
         var wrong = Generator.generate(Loader.load("raft-service:reads-at-once"));
         var code = GeneratedServers.compile(wrong, classes.resolve("wrong")).code();
         var clients =
@@ -261,17 +262,17 @@ class SimulatedServicesTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void areOneMachineToClientsForLong(Service service) {
+    void servicesAreLinearizableOnThousandsOfSeeds(Service service) {
         for (long seed = 1000; seed < 11_000; seed++) {
-            run(service, seed);
+            run(service, Seeds.of(seed));
         }
     }
 
     @Tag("long")
     @Test
-    void areOneMachineWhileMembersChangeForLong() {
+    void raftIsLinearizableDuringMembershipChangesOnThousandsOfSeeds() {
         for (long seed = 1000; seed < 6000; seed++) {
-            changeMembers(seed);
+            changeMembers(Seeds.of(seed));
         }
     }
 }

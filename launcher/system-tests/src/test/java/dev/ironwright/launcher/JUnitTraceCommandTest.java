@@ -74,7 +74,7 @@ class JUnitTraceCommandTest {
     @TempDir Path folder;
 
     @Test
-    void theCommandWorksAsPrinted() throws Exception {
+    void traceCommandInAFailureMessageRunsAsPrinted() throws Exception {
         var project = folder.resolve("Ann's module");
         var library = folder.resolve("library");
         var classes = project.resolve("target/classes");

@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,7 +60,7 @@ class FaultIsolationTest {
     }
 
     private static Simulation faulty(long seed, Simulation.Plan plan) {
-        return new Simulation(seed, plan, Faults.random(new SplittableRandom(~seed)));
+        return new Simulation(Seeds.of(seed), plan, Faults.random(new SplittableRandom(~Seeds.of(seed))));
     }
 
     private static List<String> answers(Simulation simulation) {

@@ -1,6 +1,9 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -20,33 +23,34 @@ import java.util.concurrent.TimeUnit;
 /// Tests that a killed search resumes with the same result as an uninterrupted one.
 class KilledTest {
 
-    private static final List<String> ASKED =
+    private static final List<String> ARGUMENTS =
             List.of("two-phase-commit", "--set", "resourceManagers=7", "--format", "json");
 
-    /// What the oracles have for it: distinct, generated, depth.
-    private static final List<Long> COUNTED = List.of(296_448L, 2_744_706L, 23L);
+    /// The known numbers of distinct and generated states, and the depth.
+    private static final List<Long> EXPECTED_COUNTS = List.of(296_448L, 2_744_706L, 23L);
 
     @TempDir Path folder;
 
     @Test
-    void aFewTimes() throws Exception {
+    void searchResumesToTheSameCountsAfterAFewKills() throws Exception {
         assertSameAfter(3, 1);
     }
 
     @Tag("long")
     @Test
-    void aHundredTimes() throws Exception {
+    void searchResumesToTheSameCountsAfterManyKills() throws Exception {
         for (int round = 0; round < 10; round++) {
             assertSameAfter(10, round);
         }
     }
 
     private void assertSameAfter(int kills, long seed) throws Exception {
-        var dice = new SplittableRandom(seed);
+        var random = new SplittableRandom(Seeds.of(seed));
         var home = folder.resolve("saved" + seed);
+        killAfterFirstCheckpoint(home);
         for (int i = 0; i < kills; i++) {
             var process = start(home).process();
-            if (process.waitFor(dice.nextInt(400, 3000), TimeUnit.MILLISECONDS)) {
+            if (process.waitFor(random.nextInt(400, 3000), TimeUnit.MILLISECONDS)) {
                 break;
             }
             process.destroyForcibly().waitFor();
@@ -55,24 +59,34 @@ class KilledTest {
         assertEquals(0, last.exit(), last.out());
         var found = last.json();
         assertEquals("holds", found.get("verdict").getAsString());
-        assertEquals(COUNTED, counted(found));
+        assertEquals(EXPECTED_COUNTS, counts(found));
         assertTrue(found.get("complete").getAsBoolean());
     }
 
-    private static List<Long> counted(JsonObject found) {
+    /// Guarantees one kill in the middle of the search. A kill at a random time may come before the
+    /// search starts or after it ends.
+    private static void killAfterFirstCheckpoint(Path home) throws Exception {
+        var process = start(home).process();
+        while (!Files.exists(home.resolve("manifest"))) {
+            assertFalse(process.waitFor(2, TimeUnit.MILLISECONDS), "no checkpoint was written");
+        }
+        assertNotEquals(0, process.destroyForcibly().waitFor(), "the search ended before the kill");
+    }
+
+    private static List<Long> counts(JsonObject found) {
         return List.of(
                 found.get("distinctStates").getAsLong(),
                 found.get("generatedStates").getAsLong(),
                 found.get("depth").getAsLong());
     }
 
-    /// Begins the search, or goes on with it once there is a checkpoint.
+    /// Starts the search, or resumes it if a checkpoint exists.
     private static CommandProcess start(Path home) throws IOException {
         if (Files.exists(home.resolve("manifest"))) {
             return CommandProcess.of(List.of("resume", home.toString()));
         }
         var words = new ArrayList<>(List.of("check"));
-        words.addAll(ASKED);
+        words.addAll(ARGUMENTS);
         words.addAll(List.of("--checkpoint", home.toString(), "--every", "50ms"));
         return CommandProcess.of(words);
     }

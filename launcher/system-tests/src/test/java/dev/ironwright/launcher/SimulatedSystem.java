@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.protocols.loader.Loader;
@@ -34,7 +35,7 @@ final class SimulatedSystem implements AutoCloseable {
     private final List<Letter> replies = new ArrayList<>();
     private final List<HostName> servers;
     private final Map<String, String> parameters;
-    private final Random random = new Random(7);
+    private final Random random = Seeds.random(7);
     private long now = NOW;
     private @Nullable ClientSession session;
 

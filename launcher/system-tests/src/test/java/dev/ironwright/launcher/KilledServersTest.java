@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -112,7 +113,7 @@ class KilledServersTest {
                 var client = Client.connect(generated(service).code(), servers.configuration())) {
             var writers = new Writers(service, client);
             var ends = writers.start();
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var all = servers.configuration().servers();
             for (int time = 0; time < times; time++) {
                 awaitProgress(writers, ends);
@@ -151,26 +152,26 @@ class KilledServersTest {
     }
 
     @Test
-    void keepWhatTheyHaveAnswered() throws Exception {
+    void killedServersKeepAcknowledgedWrites() throws Exception {
         kill(Service.IRON_RSL, 2, 1);
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void keepWhatTheyHaveAnsweredForLong(Service service) throws Exception {
+    void repeatedlyKilledServersKeepAcknowledgedWrites(Service service) throws Exception {
         kill(service, 100, 2);
     }
 
     /// A state that is larger than any frame of other messages.
     @Test
-    void aServerThatComesBackTakesOverALargeState() throws Exception {
+    void restartedServerCatchesUpWithALargeState() throws Exception {
         comeBack(3, 900_000);
     }
 
     @Tag("long")
     @Test
-    void aServerThatComesBackTakesOverAHugeState() throws Exception {
+    void restartedServerCatchesUpWithAHugeState() throws Exception {
         comeBack(110, 900_000);
     }
 

@@ -31,7 +31,7 @@ import java.util.Map;
 @EnabledOnOs(OS.LINUX)
 class PackagesTest {
 
-    private static final Path PACKAGES = Path.of("target", "packages").toAbsolutePath();
+    private static final Path PACKAGES = ROOT.resolve("launcher/target/packages");
 
     /// What has a Java of its own says that it runs on it.
     private static final Map<String, String> NO_JDK =
@@ -48,7 +48,7 @@ class PackagesTest {
     }
 
     @Test
-    void theArchiveHasAJavaOfItsOwn() throws Exception {
+    void archiveIncludesAJavaRuntime() throws Exception {
         run(place(), Map.of(), "tar", "-xzf", file(".tar.gz"));
         var said = check(place().resolve("ironwright/bin/ironwright"), NO_JDK);
         assertTrue(said.contains("java.home = " + place() + "/ironwright/runtime"), said);
