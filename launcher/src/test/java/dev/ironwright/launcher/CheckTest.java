@@ -289,7 +289,7 @@ class CheckTest {
         assertTrue(error(run, "usualCause").contains("overflowed its type"), run.out());
     }
 
-    /// A counter whose step has this statement in line 8.
+    /// Writes a counter model whose step has the given statement on line 8.
     private Path model(String name, String statement) throws IOException {
         var rest = statement.startsWith("return") ? "" : "return to(new Host(self.n() + 1));";
         var source =
@@ -331,7 +331,7 @@ class CheckTest {
     }
 
     @Test
-    void traceToStandardOutputSuppressesOtherOutput() {
+    void traceOnStandardOutputMovesTheReportToStandardError() {
         var run = Run.of("check", "lock:keeps-the-lock", "--trace", "-");
         assertEquals(12, run.exit());
         assertEquals(2, run.json().getAsJsonArray("states").size());

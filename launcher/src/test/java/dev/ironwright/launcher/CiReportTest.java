@@ -61,7 +61,6 @@ class CiReportTest {
         assertEquals(0, holds.getElementsByTagName("skipped").getLength());
     }
 
-    /// Having stopped early is never a yes.
     @Test
     void incompleteSearchPassesNoTestCase() throws Exception {
         var run = Run.of("check", "lock", "--max-states", "3", "--format", "junit");

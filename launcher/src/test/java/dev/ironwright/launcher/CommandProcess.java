@@ -13,7 +13,7 @@ record CommandProcess(Process process) {
         return of(List.of(), words);
     }
 
-    /// @param by the words of the command that starts it
+    /// @param by a wrapper command that starts the JVM, or an empty list
     static CommandProcess of(List<String> by, List<String> words) throws IOException {
         return of(by, List.of(), Main.class, words);
     }
@@ -37,7 +37,7 @@ record CommandProcess(Process process) {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /// Waits until it ends, with what it printed.
+    /// Waits for the process to exit, and returns its exit code and output.
     Run run() throws IOException, InterruptedException {
         var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Run(process.waitFor(), out, "");

@@ -126,7 +126,7 @@ class CommandsTest {
         assertTrue(run.err().contains("./ironwright check two-phase-commit"), run.err());
     }
 
-    /// As `man` shows it, without words that it takes for its own.
+    /// Text that roff would interpret as a request must be escaped.
     @Test
     void theManualPageHasEveryCommand() {
         var run = Run.of("manual");

@@ -163,7 +163,7 @@ class CourseTest {
     }
 
     @Test
-    void offlineArchiveIncludesTheProgram() throws IOException {
+    void programOptionAddsIronwrightToTheLabArchive() throws IOException {
         var program = folder.resolve("ironwright-0.1.0.zip");
         try (var zip = FileSystems.newFileSystem(program, java.util.Map.of("create", "true"))) {
             Files.createDirectories(zip.getPath("/ironwright/bin"));

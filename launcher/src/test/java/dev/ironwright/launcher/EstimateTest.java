@@ -41,8 +41,7 @@ class EstimateTest {
         assertTrue(json.getAsJsonArray("unmentioned").toString().contains("Bounds.fair"));
     }
 
-    /// Every advice is followed to the letter: the check accepts it, and finds as many states
-    /// as it says.
+    /// Each recommendation must be accepted by `check` and give the predicted state count.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -122,7 +121,7 @@ class EstimateTest {
         var file = Files.writeString(folder.resolve("Tickets.java"), TICKETS);
         var run = Run.of("estimate", file.toString(), "--apply");
         assertEquals(0, run.exit(), run.err());
-        // 4 guests with 0 to 3 tickets: 4^4 states, or 35 where only their number counts.
+        // 4 guests with 0 to 3 tickets: 4^4 states, or 35 with symmetry reduction.
         var applied = run.verdict();
         assertTrue(applied.startsWith("Applied: Declare the hosts of Guest"), run.out());
         assertTrue(applied.contains("before: 256 states (complete)"), applied);

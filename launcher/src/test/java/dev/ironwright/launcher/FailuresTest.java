@@ -74,7 +74,7 @@ class FailuresTest {
         assertTrue(text.contains("No witness"), text);
     }
 
-    /// All three pairs of hosts are wrong at once, each way round.
+    /// All three pairs of hosts violate the claim, in both orders.
     @Test
     void everyFailingTupleOfTheStateIsListed() throws IOException {
         var file = folder.resolve("Alike.java");

@@ -96,7 +96,8 @@ class FrontEndAgreementTest {
     }
 
     @Test
-    void windowAndCommandBothRefuseToGenerateAViolatedModel(@TempDir Path window, @TempDir Path terminal) {
+    void windowAndCommandBothRefuseToGenerateAViolatedModel(
+            @TempDir Path window, @TempDir Path terminal) {
         var spec = "lock:announces-the-next";
         samples.generate(subject(spec), window, "");
         assertAgrees(

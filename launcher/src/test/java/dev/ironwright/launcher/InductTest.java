@@ -143,9 +143,7 @@ class InductTest {
         assertEquals(19, induct(proof("--max-time", "1ms", "--expect", "inductive")).exit());
     }
 
-    /// The protocol of the language guide counts what lies in an inbox, and says of it what a
-    /// majority
-    /// is.
+    /// Runs `induct` on the language guide's voting example, with one piece of text replaced.
     private Run ballot(String line, String instead, String... invariants) throws IOException {
         var guide = Files.readString(Path.of("../docs/language.md"));
         int end = guide.indexOf("```", guide.indexOf("public class Ballot "));
@@ -203,7 +201,7 @@ class InductTest {
         assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());
     }
 
-    /// A token is handed on in a message that is consumed.
+    /// A token ring on a non-duplicating network.
     private static final String TOKEN =
             """
             import dev.ironwright.protocols.*;

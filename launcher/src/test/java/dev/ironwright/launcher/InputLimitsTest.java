@@ -1,12 +1,12 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.itf.ItfException;
 import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +16,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 
 /// Tests that oversized, deeply nested and damaged input files get a short, clear error.
 class InputLimitsTest {

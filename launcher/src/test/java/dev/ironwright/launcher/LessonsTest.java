@@ -35,13 +35,14 @@ class LessonsTest {
     private static final Set<String> WRITES =
             Set.of("--trace", "--scenario", "--save-as", "--out", "--log", "new");
 
-    /// Commands that take long, or start processes. `LabsTest` grades the same solutions in this one.
+    /// Commands that are slow or start processes. `LabsTest` grades the same solutions
+    /// in-process.
     private static final Set<String> SLOW = Set.of("conform", "generate", "grade", "mutate", "run");
 
-    /// What needs files of a lecturer's own students.
+    /// Matches commands that need a lecturer's own student files.
     private static final Pattern CLASS = Pattern.compile("students\\.txt|submissions|anna");
 
-    /// From here on an exit code tells of a wrong command or model.
+    /// Exit codes from this value up indicate an invalid command or model.
     private static final int REFUSED = 150;
 
     @TempDir private Path folder;
@@ -138,8 +139,8 @@ class LessonsTest {
         return words;
     }
 
-    /// A file is one beside the page, or in the repository, or one that a command before has written,
-    /// or the solution that is handed in.
+    /// Resolves a command argument that names a file: next to the lesson page, in the
+    /// repository, written by an earlier command, or the reference solution.
     private String place(String word, Path page) {
         var beside = ROOT.resolve(page).resolveSibling(word);
         var solved = SOLUTIONS.resolve(page.getName(1));

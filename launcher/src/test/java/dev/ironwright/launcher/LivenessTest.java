@@ -91,7 +91,7 @@ class LivenessTest {
     }
 
     @Test
-    void reportsThePendingGoalInEachTraceState() {
+    void reportsTheActiveChainLinkInEachTraceState() {
         var run = liveness("lock:goes-nowhere", "--at", goingNowhere());
         assertEquals(0, run.exit(), run.out() + run.err());
         var said = run.out().replaceAll("\\s+", " ");
@@ -105,7 +105,7 @@ class LivenessTest {
     }
 
     @Test
-    void jsonReportsThePendingGoalOfOneState() {
+    void jsonReportsTheActiveChainLinkOfOneState() {
         var at = goingNowhere() + ":1";
         var json = liveness("lock:goes-nowhere", "--at", at, "--format", "json").json();
         var chain = json.getAsJsonArray("chains").get(1).getAsJsonObject();

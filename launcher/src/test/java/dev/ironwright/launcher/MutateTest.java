@@ -72,7 +72,7 @@ class MutateTest {
         var own = broken + ":m" + students.get("anna").getAsInt();
         assertEquals(0, Run.of("check", own, "--expect", "violated").exit());
 
-        // The same mutant for who stays, whoever else comes or goes.
+        // A student keeps the same mutant when other students are added or removed.
         Files.writeString(names, "zoe\ncarol");
         var later = folder.resolve("later");
         var again =
@@ -200,7 +200,7 @@ class MutateTest {
                 .toList();
     }
 
-    /// One host that says once that it is done; nothing asks whether it says so.
+    /// Writes a model in which one host sends a message that no claim checks.
     private Path model(String guard) throws IOException {
         return Files.writeString(
                 folder.resolve("Done.java"),
@@ -236,7 +236,7 @@ class MutateTest {
                         .formatted(guard));
     }
 
-    /// A host that counts to three, and without its guard for ever.
+    /// Writes a model that counts to three, and is unbounded without its guard.
     private Path counter() throws IOException {
         return Files.writeString(
                 folder.resolve("Counter.java"),

@@ -98,7 +98,6 @@ class NewTest {
         assertArrayEquals(new String[] {"precious.txt"}, folder.toFile().list());
     }
 
-    /// A new project has the tools that this one is built with.
     @Test
     void newPomUsesTheSameVersionsAsTheRootPom() throws IOException {
         assertEquals(0, Run.of("new", folder.resolve("lock").toString()).exit());

@@ -34,7 +34,8 @@ class OutputTest {
 
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void outputFileIsReplacedOnlyIfIronwrightWroteIt(String option, String name) throws IOException {
+    void outputFileIsReplacedOnlyIfIronwrightWroteIt(String option, String name)
+            throws IOException {
         var file = folder.resolve(name);
         Files.createFile(file);
         assertEquals(FOUND, check(option, file).exit(), "an empty file");
@@ -55,10 +56,11 @@ class OutputTest {
         assertEquals(written, Files.readString(file));
     }
 
-    /// As commands wrote them before they put a checksum on them.
+    /// Earlier releases wrote these files without a checksum.
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void ownFileWithoutChecksumIsRecognizedByItsFormat(String option, String name) throws IOException {
+    void ownFileWithoutChecksumIsRecognizedByItsFormat(String option, String name)
+            throws IOException {
         var file = folder.resolve(name);
         assertEquals(FOUND, check(option, file).exit());
         var written = Files.readString(file);

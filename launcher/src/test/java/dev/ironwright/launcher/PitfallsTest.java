@@ -64,7 +64,7 @@ class PitfallsTest {
         return text;
     }
 
-    /// The window's summary of a model that was reloaded as on a cluster.
+    /// Returns the window's banner for a model that was reloaded as on a Spark executor.
     private static Banner summary(String model) {
         var loaded = Loader.load(model);
         var local = loaded.model().within(Map.of(), Optional.empty());
@@ -211,7 +211,8 @@ class PitfallsTest {
         "UNORDERED, 2, violated",
         "UNORDERED_DUPLICATING, 1, holds"
     })
-    void invariantCanCountPacketCopies(String network, int limit, String verdict) throws IOException {
+    void invariantCanCountPacketCopies(String network, int limit, String verdict)
+            throws IOException {
         var model =
                 model(
                         "Window",
@@ -226,7 +227,8 @@ class PitfallsTest {
 
     @ParameterizedTest
     @CsvSource({"on, off", "off, on"})
-    void reductionsPreserveViolationsThatCountPacketCopies(String symmetry, String por) throws IOException {
+    void reductionsPreserveViolationsThatCountPacketCopies(String symmetry, String por)
+            throws IOException {
         for (int limit = 5; limit <= 6; limit++) {
             var model =
                     model(

@@ -78,7 +78,8 @@ class ReduceTest {
                     reduced,             step, 19
                     surely,              host, 151
                     """)
-    void expectOptionDeterminesTheExitCode(String expected, String log, int exit) throws IOException {
+    void expectOptionDeterminesTheExitCode(String expected, String log, int exit)
+            throws IOException {
         int second = log.equals("step") ? 1 : 3;
         Files.writeString(
                 folder.resolve("log.jsonl"),
@@ -117,7 +118,7 @@ class ReduceTest {
         assertTrue(run.err().contains("line 2 "), run.err());
     }
 
-    /// The seeded bug: a host that was not meant to be asked throws.
+    /// The seeded bug: the action throws in one reachable host state.
     @Test
     void actionThatFailsInSomeStateIsReportedAsNotTotal() throws IOException {
         Files.writeString(

@@ -22,12 +22,12 @@ record Run(int exit, String out, String err) {
         return new PrintStream(bytes, true, StandardCharsets.UTF_8);
     }
 
-    /// Standard output as the one JSON object that it is.
+    /// Parses standard output as a single JSON object.
     JsonObject json() {
         return JsonParser.parseString(out).getAsJsonObject();
     }
 
-    /// What a person reads last: the last paragraph, in one line.
+    /// Returns the last paragraph of standard output as one line.
     String verdict() {
         var all = out.strip();
         return all.substring(all.lastIndexOf("\n\n") + 1).strip().replaceAll("\\s+", " ");

@@ -163,7 +163,8 @@ class ScenarioTest {
                     check: host0.held == false | check: violates HolderIsLast | failed: the claim holds
                     model: lock                | model: lock:keeps-the-lock | claim HolderIsLast is violated by
                     """)
-    void outdatedScenarioExitsWithStatus17(String old, String changed, String why) throws IOException {
+    void outdatedScenarioExitsWithStatus17(String old, String changed, String why)
+            throws IOException {
         var run = Run.of("scenario", file(STORY.replace(old, changed)));
         assertEquals(17, run.exit(), run.out());
         assertTrue(run.out().replaceAll("\\s+", " ").contains(why), run.out());
@@ -233,7 +234,8 @@ class ScenarioTest {
                     lock                     | --until           | host0.epoch == 100     | 18
                     lock                     | --until           | host0                  | 151
                     """)
-    void searchCanStartFromAModelWithoutAScenario(String model, String option, String value, int exit) {
+    void searchCanStartFromAModelWithoutAScenario(
+            String model, String option, String value, int exit) {
         assertEquals(exit, Run.of("scenario", model, option, value).exit());
     }
 

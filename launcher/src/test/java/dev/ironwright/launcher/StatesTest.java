@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 class StatesTest {
 
-    /// The same steps are found by walking through every state of the whole system, one by one.
+    /// The oracle enumerates every global state and collects each host's transitions.
     @ParameterizedTest
     @CsvSource({
         "two-phase-commit, resourceManagers=2",
@@ -96,7 +96,7 @@ class StatesTest {
             var state = next.poll();
             for (var transition : stepper.successors(state)) {
                 boolean admitted = claims.admits(transition.after());
-                // Hosts are in the tables also where a constraint leaves out the state.
+                // Host states are also recorded for global states that a constraint prunes.
                 if (admitted || !machine.subject().equals(Machines.SYSTEM)) {
                     add(machine, state, transition, all);
                 }
@@ -199,7 +199,7 @@ class StatesTest {
         assertTrue(text.contains("s1 --> s2 : BecomeLeader on VoteGranted\n"), text);
     }
 
-    /// Each state that a search counts is a node, with no more said of it than tells it from the others.
+    /// Each distinct state is a node, labelled only with the fields that vary.
     @Test
     void globalStatesAreExportedAsAGraph(@TempDir Path folder) throws IOException {
         var file = folder.resolve("lock.puml");
@@ -222,9 +222,9 @@ class StatesTest {
         assertTrue(large.err().contains("too many states for a state diagram"), large.err());
     }
 
-    /// A limit on levels holds for the graph; one on states does not make a large system small.
+    /// A depth limit truncates the graph, but exceeding the state limit is an error.
     @Test
-    void truncatedGraphOmitsUnexpandedStates() {
+    void depthLimitTruncatesTheGraphButStateLimitIsAnError() {
         var system = List.of("--host", "system", "--format", "json");
         var levels = Run.of(with(system, "states", "lock", "--max-depth", "3"));
         assertEquals(3, levels.json().getAsJsonArray("nodes").size(), levels.err());

@@ -61,7 +61,8 @@ class TraceTest {
                     "action":"Accept"      | "action":"Steal"     | host1 Steal does not lead to this state
                     "index":0},"hosts":{"#map":[["host0",{"held":true | "index":0},"hosts":{"#map":[["host0",{"held":false | has no such initial state
                     """)
-    void editedTraceIsRejectedWithAReason(String old, String changed, String why) throws IOException {
+    void editedTraceIsRejectedWithAReason(String old, String changed, String why)
+            throws IOException {
         var text = Files.readString(file);
         assertTrue(text.contains(old), text);
         Files.writeString(file, text.replace(old, changed));

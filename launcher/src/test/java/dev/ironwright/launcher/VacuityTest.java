@@ -112,7 +112,9 @@ class VacuityTest {
         return check(line, instead, "");
     }
 
-    /// @param more another record
+    /// Checks the lamp model with one line replaced.
+    ///
+    /// @param more the source of an additional record
     private Run check(String line, String instead, String more) throws IOException {
         assertTrue(LAMPS.contains(line), line);
         var file = folder.resolve("Lamps.java");

@@ -44,7 +44,9 @@ final class ApiSignatures {
         var api = new TreeMap<String, Set<String>>();
         while (!pending.isEmpty()) {
             var type = load(pending.remove());
-            if (isAccessible(type) && !type.getName().contains(".internal.") && !api.containsKey(type.getName())) {
+            if (isAccessible(type)
+                    && !type.getName().contains(".internal.")
+                    && !api.containsKey(type.getName())) {
                 var facts = facts(type);
                 api.put(type.getName(), facts);
                 PROJECT_TYPE

@@ -32,8 +32,8 @@ import java.util.Locale;
 
 /// Enforces the allowed dependencies between modules and packages.
 class ArchitectureTest {
-    /// Each part with the parts it may use. The folder tells whether the part has code yet: a rule
-    /// about one that has must find classes, so that no rule holds for want of anything to judge.
+    /// A module and the modules that it may use. If its folder has sources, its rules must
+    /// match at least one class, so that no rule holds vacuously.
     enum Part {
         RUNTIME("protocols/runtime"),
         PROTOCOLS("protocols", RUNTIME),

@@ -120,7 +120,8 @@ class DocsTest {
         return Files.exists(file) && (parts.length == 1 || headings(file).contains(parts[1]));
     }
 
-    /// The headings of a page as links name them: lower case, hyphens for blanks, without signs.
+    /// Returns the link anchors of a page's headings: lower case, with hyphens for spaces and
+    /// no punctuation.
     private static Set<String> headings(Path page) {
         var names = new HashSet<String>();
         HEADING.matcher(withoutBlocks(page))

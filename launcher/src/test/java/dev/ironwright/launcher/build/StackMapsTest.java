@@ -18,8 +18,7 @@ import java.util.jar.JarFile;
 final class StackMapsTest {
 
     @Test
-    void java5LibraryStillRunsAfterStackMapsAreAdded(@TempDir Path folder)
-            throws Exception {
+    void java5LibraryStillRunsAfterStackMapsAreAdded(@TempDir Path folder) throws Exception {
         var place = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
         var library = Files.copy(Path.of(place.toURI()), folder.resolve("picocli.jar"));
         StackMaps.add(library);

@@ -167,7 +167,7 @@ class ClaimsCheckTest {
         assertEquals(
                 "The submission declares no claims.",
                 outcome("public interface MyClaims {}").message());
-        // The line that a bug changes may stand in a submission, too.
+        // A submission may itself contain the line that a seeded bug replaces.
         var copied =
                 ONE_HOLDER.replace(
                         "return a",

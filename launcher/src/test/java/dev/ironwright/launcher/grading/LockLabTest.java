@@ -45,7 +45,7 @@ class LockLabTest {
                 outcome.hint().startsWith("Read the comments on Grant and Taken"), outcome.hint());
     }
 
-    /// Each would make a lock that takes old packets hold.
+    /// Each record would hide the violation of a lock that accepts stale packets.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -55,8 +55,7 @@ class LockLabTest {
                     record End() implements Final { public boolean holds() { return true; } } | HandOver.java: End is a Final, which would hide a deadlock; remove it from the submission
                     interface Invariant { boolean holds(); } | a name used by the course's OneHolder is shadowed by a declaration in HandOver.java; rename that declaration
                     """)
-    void submissionThatWeakensTheCheckIsRejected(String record, String reason)
-            throws IOException {
+    void submissionThatWeakensTheCheckIsRejected(String record, String reason) throws IOException {
         var lab = Answers.to("lock", 20_000);
         var answer = lab.with("if (turn <= self.turn())", "if (false)");
         var end = answer.lastIndexOf('}');

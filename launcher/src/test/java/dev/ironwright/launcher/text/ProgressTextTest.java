@@ -26,7 +26,8 @@ class ProgressTextTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final AtomicLong clock = new AtomicLong();
 
-    /// What is written of a search with so many states up to each level, one level each second.
+    /// Returns the progress lines of a search that completes one level per second, with the
+    /// given cumulative state counts.
     private List<String> written(long... totals) {
         var stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var around = new ProcessEnvironment(Map.of(), Set.of(), ProcessEnvironment.Display.MISSING);

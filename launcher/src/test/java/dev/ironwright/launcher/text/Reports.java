@@ -40,7 +40,7 @@ final class Reports {
                 Report.Manner.WHOLE);
     }
 
-    /// A trace of this many states.
+    /// Returns a trace with the given number of states.
     static Trace trace(int states) {
         var stepper = new Stepper(LOCK);
         var trace = new Trace(stepper.initial().getFirst(), List.of());

@@ -86,7 +86,7 @@ class VerdictSentenceTest {
     }
 
     @Test
-    void modelWithoutClaimsIsNotReportedAsCorrect() {
+    void verdictMentionsThatTheModelHasNoClaims() {
         var lock = Reports.LOCK.model();
         var silent =
                 new Model(lock.type(), lock.bounds(), lock.actions(), List.of())

@@ -73,7 +73,7 @@ class ConformTest {
         assertTrue(run.json().get("steps").getAsInt() > 50, run::out);
     }
 
-    /// The model does with a class of the user's what the hosts did with it.
+    /// The model replays the logs with the same user class that the servers ran.
     @Tag("long") // because generating iron-rsl is
     @Test
     void logsWithAUserStateMachineConform() throws Exception {

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +16,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Simulation;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +60,8 @@ class FaultIsolationTest {
     }
 
     private static Simulation faulty(long seed, Simulation.Plan plan) {
-        return new Simulation(Seeds.of(seed), plan, Faults.random(new SplittableRandom(~Seeds.of(seed))));
+        return new Simulation(
+                Seeds.of(seed), plan, Faults.random(new SplittableRandom(~Seeds.of(seed))));
     }
 
     private static List<String> answers(Simulation simulation) {

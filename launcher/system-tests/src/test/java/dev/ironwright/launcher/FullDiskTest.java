@@ -13,7 +13,7 @@ import java.util.List;
 /// Simulates a full disk by running commands under a file size limit.
 class FullDiskTest {
 
-    /// In blocks of 512 bytes, or of 1024.
+    /// The shell counts this limit in blocks of 512 or 1024 bytes.
     private static final List<String> LITTLE =
             List.of("sh", "-c", "ulimit -f 500; exec \"$@\"", "sh");
 

@@ -126,7 +126,7 @@ class GenerateTest {
         assertTrue(run.verdict().startsWith("Different: "), run.out());
     }
 
-    /// A host of the lock written anew: its state is one number, negative while it holds the lock.
+    /// A handwritten lock host whose state is one number, negative while it holds the lock.
     private static final String PACKED =
             """
             package lock;

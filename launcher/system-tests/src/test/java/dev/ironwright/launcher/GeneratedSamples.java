@@ -29,7 +29,8 @@ final class GeneratedSamples {
 
     private GeneratedSamples() {}
 
-    /// @throws dev.ironwright.protocols.generator.GenerationException when there is no code of it
+    /// @throws dev.ironwright.protocols.generator.GenerationException if the sample is not
+    /// supported
     static GeneratedProject of(String name) {
         return sample(name).project;
     }
@@ -42,7 +43,7 @@ final class GeneratedSamples {
         return sample(name).compiled;
     }
 
-    /// The servers of one, compiled and loaded.
+    /// Returns the compiled and loaded server code of a sample.
     static HostCode code(String name) {
         var compiled = compiled(name);
         assertEquals(List.of(), compiled.errors());

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +9,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.ServerProcesses;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +33,7 @@ class KilledServersTest {
 
     private static final int CLIENTS = 8;
 
-    /// So many writes make the servers forget the log of those before.
+    /// The number of writes after which the servers truncate the earlier log entries.
     private static final int AFTERWARDS = 15;
 
     private static final long PATIENCE_NANOS = 120_000_000_000L;
@@ -46,7 +45,7 @@ class KilledServersTest {
 
     @TempDir private Path folder;
 
-    /// Clients that each write 1, 2, 3, … under a key of their own, and hear the number before.
+    /// Clients that each write 1, 2, 3, … to their own key, and check the previous value.
     private static final class Writers {
         private final Service service;
         private final Client client;
@@ -62,7 +61,7 @@ class KilledServersTest {
             return IntStream.range(0, CLIENTS).mapToObj(writer -> write(writer, 1)).toList();
         }
 
-        /// How many numbers a writer has written in the end.
+        /// Writes consecutive numbers until stopped, and returns the last one written.
         private CompletableFuture<Integer> write(int writer, int number) {
             return ask(service.put("k" + writer, "" + number))
                     .thenCompose(before -> {
@@ -98,7 +97,7 @@ class KilledServersTest {
 
     private ServerProcesses start(Service service, int timeout) throws Exception {
         var code = generated(service).code();
-        // They live for seconds.
+        // The servers run for only a few seconds.
         var command = new ArrayList<>(generated(service).command());
         command.add(1, "-XX:TieredStopAtLevel=1");
         return ServerProcesses.start(
@@ -117,7 +116,7 @@ class KilledServersTest {
             var all = servers.configuration().servers();
             for (int time = 0; time < times; time++) {
                 awaitProgress(writers, ends);
-                // One dies, and the others go on; or all do, as when the power fails.
+                // Kill one server, or all of them as in a power failure.
                 var dying = random.nextInt(4) == 0 ? all : List.of(all.get(random.nextInt(3)));
                 for (var server : dying) {
                     servers.kill(server);
@@ -163,7 +162,7 @@ class KilledServersTest {
         kill(service, 100, 2);
     }
 
-    /// A state that is larger than any frame of other messages.
+    /// The state is larger than the frame limit for other messages.
     @Test
     void restartedServerCatchesUpWithALargeState() throws Exception {
         comeBack(3, 900_000);
@@ -175,7 +174,9 @@ class KilledServersTest {
         comeBack(110, 900_000);
     }
 
-    /// @param size characters of each value
+    /// Checks that a restarted server catches up by state transfer.
+    ///
+    /// @param size the length of each value, in characters
     private void comeBack(int values, int size) throws Exception {
         var service = Service.IRON_RSL;
         try (var servers = start(service, 2000);
@@ -188,7 +189,7 @@ class KilledServersTest {
             for (int number = 0; number < values; number++) {
                 writers.ask(service.put("large" + number, value)).join();
             }
-            // The log forgets what was written.
+            // Further writes truncate the log.
             for (int number = 0; number < AFTERWARDS; number++) {
                 writers.ask(service.put("k", "" + number)).join();
             }
@@ -197,7 +198,8 @@ class KilledServersTest {
         }
     }
 
-    /// How many slots a server has executed; 0 while it does not answer.
+    /// Returns the number of log slots that a server has executed, or 0 if it does not
+    /// respond.
     private static long executed(ServerProcesses servers, HostName server) {
         return servers.status(server)
                 .map(status -> status.getAsJsonObject("state").get("executor").getAsString())

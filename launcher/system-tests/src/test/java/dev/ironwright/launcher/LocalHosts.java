@@ -17,7 +17,7 @@ final class LocalHosts {
 
     private LocalHosts() {}
 
-    /// A message on its way.
+    /// A message in flight.
     record Letter(
             HostName from, HostName to, @SuppressWarnings("ArrayRecordComponent") byte[] message) {}
 

@@ -23,10 +23,10 @@ class ManyRequestsTest {
     private static final int CLIENTS = 1_000;
     private static final int REQUESTS = 1_000_000;
 
-    /// Each belongs to one client, which writes them in turn.
+    /// Each key belongs to one client, which writes its keys in turn.
     private static final int KEYS = 100_000;
 
-    /// What the requests alone carry is more than this.
+    /// Less than the total size of the requests.
     private static final String HEAP = "-Xmx160m";
 
     private static final String PADDING = "v".repeat(128);
@@ -37,7 +37,7 @@ class ManyRequestsTest {
         return number + PADDING;
     }
 
-    /// Writes this client's next number, and hears what it wrote under the same key before.
+    /// Writes the client's remaining numbers, and checks the previous value of each key.
     private static CompletableFuture<Void> write(Client client, int writer, int number) {
         int keysOfEach = KEYS / CLIENTS;
         if (number == REQUESTS / CLIENTS) {

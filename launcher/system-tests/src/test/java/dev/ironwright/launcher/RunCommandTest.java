@@ -70,7 +70,7 @@ class RunCommandTest {
         assertTrue(other.err().contains("set.application = own"), other::err);
     }
 
-    /// Not even a launcher that is killed leaves servers behind.
+    /// The servers must exit even if the launcher is killed.
     @Test
     void serversExitWhenTheLauncherExits() throws Exception {
         var launched =

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static dev.ironwright.launcher.LocalHosts.NOW;
 import static dev.ironwright.launcher.LocalHosts.servers;
 import static dev.ironwright.launcher.LocalHosts.told;
@@ -20,6 +19,7 @@ import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +56,7 @@ class RunningSamplesTest {
         assertThrows(IOException.class, () -> code.restore(first, servers, Map.of(), cut));
     }
 
-    /// As a user writes it.
+    /// The source of a user-defined state machine.
     private static final String LONGEST =
             """
             package mine;
@@ -114,8 +114,8 @@ class RunningSamplesTest {
         assertThrows(GenerationException.class, () -> servers.with(own, folder));
     }
 
-    /// Two clients write and read their own keys while a third moves all of them to and fro, and packets
-    /// get lost.
+    /// Two clients write and read their own keys while a third moves the keys between hosts,
+    /// on a lossy network.
     @Test
     void ironKvKeepsEveryAcknowledgedWrite() {
         var code = GeneratedSamples.code("iron-kv");
@@ -151,7 +151,7 @@ class RunningSamplesTest {
         assertTrue(clients.get(2).answers > 20, () -> "moves: " + clients.get(2).answers);
     }
 
-    /// Asks one thing after the other, and knows what the answer has to be.
+    /// A client that sends one request at a time and checks each reply.
     private static final class KvClient {
         final HostName name;
         final ClientSession session;
@@ -207,7 +207,8 @@ class RunningSamplesTest {
         }
     }
 
-    /// What replicas answer one client. After each answer they go on from their states.
+    /// Returns the replies to one client's requests. The replicas are restarted from their
+    /// saved states after each reply.
     private static List<String> answers(
             HostCode code, Map<String, String> parameters, List<String> requests) {
         var servers =

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static dev.ironwright.launcher.LocalHosts.NOW;
 import static dev.ironwright.launcher.LocalHosts.sent;
 import static dev.ironwright.launcher.LocalHosts.servers;
@@ -37,6 +36,7 @@ import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,7 +64,7 @@ import java.util.stream.StreamSupport;
 /// transition, and runs its hosts.
 class SamplesGenerationTest {
 
-    /// The protocols with bounds that are explored quickly and leave no action out.
+    /// Samples with bounds that are quick to explore and enable every action.
     private static final Map<String, String> MADE_OF_HOSTS =
             Map.ofEntries(
                     Map.entry("abd-register", ""),
@@ -85,7 +84,7 @@ class SamplesGenerationTest {
                     Map.entry("single-copy-register", ""),
                     Map.entry("two-phase-commit", ""));
 
-    /// The large ones, of which a part is explored.
+    /// Samples that are too large to explore completely.
     private static final ImmutableSet<String> LARGE =
             ImmutableSet.of(
                     "iron-kv",
@@ -103,7 +102,7 @@ class SamplesGenerationTest {
         return MADE_OF_HOSTS.keySet().stream().sorted();
     }
 
-    /// Those of the large ones that are there.
+    /// Returns the large samples that the library contains.
     static Stream<String> large() {
         return LARGE.stream().filter(name -> Library.builtIn().entry(name).isPresent()).sorted();
     }
@@ -149,7 +148,7 @@ class SamplesGenerationTest {
         assertEquals(cells(report), counts.cells());
     }
 
-    /// Configurations among them reach what the default bounds leave out.
+    /// Some configurations reach transitions that the default bounds do not.
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeVariants")
@@ -160,7 +159,7 @@ class SamplesGenerationTest {
         assertTrue(checked.passed(), checked::toString);
     }
 
-    /// Their code differs in a few lines from what the tests above have compared.
+    /// A seeded bug differs in only a few lines from the code that the other tests compare.
     @Tag("long")
     @ParameterizedTest
     @MethodSource("variants")
@@ -171,7 +170,7 @@ class SamplesGenerationTest {
         assertTrue(checked.passed(), checked::toString);
     }
 
-    /// With the tests that come with it.
+    /// The generated tests are compiled too.
     @Test
     void generatedCodeHasNoWarnings() {
         var classes = new HashMap<String, byte[]>();
@@ -189,8 +188,8 @@ class SamplesGenerationTest {
         assertEquals(List.of(), InMemory.compile(tests, options, classes).errors());
     }
 
-    /// Hosts run at random; again and again one is replaced by one that goes on from its state, and a
-    /// twin that is told the same things does the same.
+    /// Hosts run at random and are repeatedly restored from their saved state. A twin that is
+    /// never restored must produce the same output from the same input.
     @ParameterizedTest
     @MethodSource("all")
     void generatedHostsResumeFromTheirSavedState(String name) throws IOException {
@@ -201,7 +200,7 @@ class SamplesGenerationTest {
         var random = Seeds.random(7);
         var letters = new ArrayList<Letter>();
         hosts.forEach((self, host) -> letters.addAll(sent(host, self)));
-        // Some are lost on the way.
+        // Some copies will be lost.
         Collections.nCopies(20, asked(name, code, servers)).forEach(letters::addAll);
         var changes = 0;
         for (int step = 0; step < STEPS; step++) {
@@ -227,7 +226,7 @@ class SamplesGenerationTest {
         assertTrue(changes > 0, "nothing has happened");
     }
 
-    /// What a client asks first; nothing where the protocol serves none.
+    /// Returns a client's first request packets, or none if the protocol has no clients.
     private static List<Letter> asked(String name, HostCode code, List<HostName> servers) {
         var model = Model.of(Library.builtIn().entry(name).orElseThrow().type());
         if (!model.within(Map.of(), Optional.empty()).setup().serves()) {
@@ -285,7 +284,8 @@ class SamplesGenerationTest {
                     paxos-votes      | answer -> answer.ballot() == ballot | answer -> true | Phase2a
                     register-paxos   | out.send(in.source(), new Accepted(vote.ballot())); | ; | Vouch
                     """)
-    void transitionComparisonDetectsABrokenGeneratedMethod(String name, String right, String wrong, String action) {
+    void transitionComparisonDetectsABrokenGeneratedMethod(
+            String name, String right, String wrong, String action) {
         var loaded = Loader.load(name);
         var report = explored(loaded, settings(MADE_OF_HOSTS.getOrDefault(name, "")));
         var broken = broken(GeneratedSamples.of(name), right, wrong);
@@ -320,7 +320,8 @@ class SamplesGenerationTest {
         return Conformance.check(loaded, project, report.cells(), report.instance());
     }
 
-    /// The cells that generated code has an answer for: what only the search does is not generated.
+    /// Counts the explored transitions of actions that are generated, as opposed to
+    /// model-only.
     private static long cells(Report report) {
         var model = report.instance().model();
         return StreamSupport.stream(report.cells().spliterator(), false)
@@ -333,7 +334,7 @@ class SamplesGenerationTest {
         return actions.stream().map(ActionType::name).sorted().toList();
     }
 
-    /// The actions that happen somewhere: of what always skips a cell says nothing.
+    /// Returns the actions that are enabled in at least one explored transition.
     private static List<String> taken(Report report) {
         return StreamSupport.stream(report.cells().spliterator(), false)
                 .filter(cell -> !(cell.outcome() instanceof Outcome.Skip<?>))

@@ -86,22 +86,22 @@ enum Service {
         this.model = model;
     }
 
-    /// Those of servers with a short log.
+    /// Returns the parameters for servers with a short log.
     ///
-    /// @param timeout after which a leader is replaced, in milliseconds
+    /// @param timeout the leader timeout, in milliseconds
     abstract Map<String, String> parameters(int timeout);
 
     abstract String get(String key);
 
     abstract String put(String key, String value);
 
-    /// The key of a request, and the value of one that writes.
+    /// Returns the key of a request, followed by the value if it is a write.
     abstract List<String> words(String request);
 
-    /// What is answered for a key without a value.
+    /// Returns the reply for a key without a value.
     abstract String nothing();
 
-    /// Its servers, compiled into a folder of this one.
+    /// Generates and compiles the service's servers under the given folder.
     GeneratedServers generate(Path folder) {
         try {
             return GeneratedServers.compile(GeneratedSamples.of(model), folder.resolve(model));

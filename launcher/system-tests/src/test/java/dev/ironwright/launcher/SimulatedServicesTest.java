@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +18,7 @@ import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Flaw;
 import dev.ironwright.runtime.simulation.Operation;
 import dev.ironwright.runtime.simulation.Simulation;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class SimulatedServicesTest {
 
     private static final Map<Service, HostCode> CODES = new EnumMap<>(Service.class);
 
-    /// Every third request reads, all others write something new.
+    /// Returns a client's request: every third one reads, and the others write a unique value.
     private static String request(Service service, int client, int number) {
         var key = "k" + number % 2;
         return (client + number) % 3 == 0
@@ -60,7 +60,7 @@ class SimulatedServicesTest {
                 : service.put(key, client + "." + number);
     }
 
-    /// A map whose writes answer with the value before.
+    /// The specification: a map whose writes return the previous value.
     private record OneMap(Service service) implements Sequential<Map<String, String>, String> {
 
         @Override
@@ -96,7 +96,8 @@ class SimulatedServicesTest {
         run(new Trial(service, code(service), 3, clients, flaw), seed);
     }
 
-    /// Servers come and go, one at a time, while the others ask. Three of five are members.
+    /// Simulates adding and removing servers one at a time under client load. Three of the
+    /// five servers start as members.
     private static void changeMembers(long seed) {
         var service = Service.RAFT_SERVICE;
         var changes = List.of("add 3", "remove 0", "add 4", "remove 1", "add 0", "remove 3");
@@ -112,7 +113,7 @@ class SimulatedServicesTest {
         run(new Trial(service, code(service), 5, clients, Flaw.NONE), seed);
     }
 
-    /// What is tried, from any seed.
+    /// A simulation setup that can run with any seed.
     private record Trial(
             Service service, HostCode code, int servers, Simulation.Clients clients, Flaw flaw) {
 
@@ -141,7 +142,8 @@ class SimulatedServicesTest {
         }
     }
 
-    /// What fails is done again, and written down.
+    /// Runs a simulation. If it fails, repeats it with step logs and adds their location to
+    /// the error.
     private static void run(Trial trial, long seed) {
         try {
             trial.run(seed, Optional.empty());
@@ -217,7 +219,7 @@ class SimulatedServicesTest {
         }
     }
 
-    /// What a service acknowledges must be on its disk.
+    /// An acknowledged write must be on disk.
     @Test
     void simulationDetectsAReplyBeforeTheDiskWrite() {
         var failure =
@@ -232,7 +234,7 @@ class SimulatedServicesTest {
                 failure.getMessage().startsWith("the simulation with seed "), failure.getMessage());
     }
 
-    /// A fault of the protocol itself, which the right model does not have.
+    /// The bug is seeded in the protocol, not in the runtime.
     @Tag("long")
     @Test
     void simulationDetectsAReadWithoutAQuorum() throws IOException {

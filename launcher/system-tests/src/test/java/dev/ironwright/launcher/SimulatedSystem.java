@@ -1,6 +1,5 @@
 package dev.ironwright.launcher;
 
-import dev.ironwright.testing.Seeds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.protocols.loader.Loader;
@@ -9,6 +8,7 @@ import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.StepLog;
+import dev.ironwright.testing.Seeds;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class SimulatedSystem implements AutoCloseable {
     private long now = NOW;
     private @Nullable ClientSession session;
 
-    /// A message on its way.
+    /// A message in flight.
     private record Letter(
             HostName from, HostName to, @SuppressWarnings("ArrayRecordComponent") byte[] message) {}
 
@@ -76,9 +76,9 @@ final class SimulatedSystem implements AutoCloseable {
         }
     }
 
-    /// Puts another host in the place of each.
+    /// Replaces every host with a new instance.
     ///
-    /// @param remembers false when they begin as for the first time
+    /// @param remembers true to restore the saved state, false to start from the initial state
     void restart(boolean remembers) throws IOException {
         for (int place = 0; place < servers.size(); place++) {
             var server = servers.get(place);
@@ -92,7 +92,7 @@ final class SimulatedSystem implements AutoCloseable {
         }
     }
 
-    /// Lets hosts receive and act at random, so many times.
+    /// Runs the given number of random receive or spontaneous steps.
     void run(int turns) {
         for (int turn = 0; turn < turns; turn++) {
             now++;
@@ -123,9 +123,9 @@ final class SimulatedSystem implements AutoCloseable {
         }
     }
 
-    /// A client asks, and hosts run until it is answered.
+    /// Sends a client request, and runs the hosts until it is answered.
     ///
-    /// @throws IllegalStateException when there is no answer after so many turns
+    /// @throws IllegalStateException if there is no reply after `turns` steps
     String ask(String request, int turns) {
         if (session == null) {
             session = code.session(CLIENT, servers, parameters);

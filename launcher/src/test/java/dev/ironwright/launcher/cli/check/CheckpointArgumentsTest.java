@@ -49,7 +49,7 @@ class CheckpointArgumentsTest {
         assertEquals(List.of("lock", "--trace", pom), kept("lock", "--trace", "pom.xml"));
     }
 
-    /// As it was once kept, where a folder had the protocol's name.
+    /// Earlier releases saved a folder's path if it had the name of the built-in protocol.
     @Test
     void folderWithoutAModelResolvesToTheBuiltInOfThatName() throws IOException {
         var namesake = Files.createDirectory(folder.resolve("lock")).toString();

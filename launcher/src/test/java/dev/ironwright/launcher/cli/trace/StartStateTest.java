@@ -24,7 +24,7 @@ class StartStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.itf.json:-1", "x.itf.json:99999999999"})
-    void invalidStateNumberIsNotTreatedAsPartOfTheFileName(String text) {
+    void invalidStateNumberIsRejected(String text) {
         var thrown = assertThrows(Failure.class, () -> StartState.parse(text));
         assertTrue(thrown.getMessage().contains("numbered from 1"), thrown.getMessage());
     }

@@ -33,7 +33,7 @@ class PackagesTest {
 
     private static final Path PACKAGES = ROOT.resolve("launcher/target/packages");
 
-    /// What has a Java of its own says that it runs on it.
+    /// An environment without a JDK, so that a package must use its own runtime.
     private static final Map<String, String> NO_JDK =
             Map.of("IRONWRIGHT_JAVA_OPTS", "-XshowSettings:properties");
 
@@ -72,7 +72,7 @@ class PackagesTest {
         var jdk = System.getProperty("java.home");
         run(place(), Map.of(), Path.of(jdk, "bin", "jar").toString(), "-xf", file(".zip"));
         var start = place().resolve("ironwright/bin/ironwright");
-        // `jar` unpacks no permissions, as `unzip` does.
+        // Unlike `unzip`, `jar` does not restore permissions.
         assertTrue(start.toFile().setExecutable(true));
         check(start, Map.of("IRONWRIGHT_JAVA_HOME", jdk));
     }

@@ -48,7 +48,7 @@ class ReleaseTest {
                 "-B",
                 "-ntp",
                 "-Pstart,release",
-"-Drelease.url=" + URL,
+                "-Drelease.url=" + URL,
                 "-Dmaven.install.skip",
                 "-DaltDeploymentRepository=rehearsal::" + repository.toUri(),
                 "deploy");
@@ -79,14 +79,7 @@ class ReleaseTest {
     void recipesReferOnlyToFilesOfTheRelease() throws Exception {
         var checkout = checkout();
         run(checkout, JDK, "git", "init", "-q");
-        run(
-                checkout,
-                JDK,
-                "git",
-                "remote",
-                "add",
-                "origin",
-                URL + ".git");
+        run(checkout, JDK, "git", "remote", "add", "origin", URL + ".git");
         run(
                 checkout,
                 JDK,

@@ -94,7 +94,8 @@ class StartScriptTest {
         assertEquals(words, start(Map.of(), "window").subList(0, words.size()));
     }
 
-    /// The encoding of the locale, and all that java was given.
+    /// Runs the start script with a fake `java`, and returns its locale's encoding followed by
+    /// its arguments.
     private List<String> start(Map<String, String> environment, String... words) throws Exception {
         var command = new ArrayList<>(List.of(root.resolve("ironwright").toString()));
         command.addAll(List.of(words));
