@@ -60,13 +60,13 @@ class FrontEndAgreementTest {
                         new SimpleStringProperty(""),
                         new SimpleObjectProperty<>(Optional.empty()));
         var subject = subject(spec);
-        run.start(subject.with(subject.plan().withMaxDepth(depth)));
-        var banner = model.words().get();
+        run.start(subject.withPlan(subject.plan().withMaxDepth(depth)));
+        var banner = model.banner().get();
         var terminal = Run.of("check", spec, "--workers", "1", "--max-depth", "" + depth);
         var shown = banner.headline() + " " + banner.detail();
         assertTrue(shown.startsWith(spec + " · " + terminal.verdict()), shown);
         assertEquals(warnings(terminal), banner.warnings().lines().toList());
-        assertEquals(terminal.exit() == 0, banner.mood() == Severity.GOOD);
+        assertEquals(terminal.exit() == 0, banner.severity() == Severity.GOOD);
         assertTrue(!mustWarn || !banner.warnings().isEmpty());
     }
 
@@ -76,23 +76,23 @@ class FrontEndAgreementTest {
         samples.form().seedProperty().set("1");
         samples.form().walksProperty().set("100");
         samples.form().depthProperty().set(depth);
-        samples.walk(subject(spec), _ -> "");
+        samples.simulate(subject(spec), _ -> "");
         assertAgrees(
-                samples.walks().toldProperty().get(),
+                samples.simulation().reportProperty().get(),
                 Run.of("simulate", spec, "--seed", "1", "--max-depth", depth));
     }
 
     @Test
     void windowAndCommandReportTheSameEstimate() {
         samples.estimate(subject("lock"), _ -> "");
-        assertAgrees(samples.size().toldProperty().get(), Run.of("estimate", "lock"));
+        assertAgrees(samples.estimation().reportProperty().get(), Run.of("estimate", "lock"));
     }
 
     @Test
     void windowAndCommandBothRefuseToMutateAViolatedModel() {
         var spec = "lock:announces-the-next";
         samples.mutate(subject(spec), "");
-        assertAgrees(samples.mutants().toldProperty().get(), Run.of("mutate", spec));
+        assertAgrees(samples.mutation().reportProperty().get(), Run.of("mutate", spec));
     }
 
     @Test
@@ -101,7 +101,7 @@ class FrontEndAgreementTest {
         var spec = "lock:announces-the-next";
         samples.generate(subject(spec), window, "");
         assertAgrees(
-                samples.code().toldProperty().get(),
+                samples.generation().reportProperty().get(),
                 Run.of("generate", spec, "--workers", "1", "--out", terminal.toString()));
     }
 
@@ -113,7 +113,7 @@ class FrontEndAgreementTest {
         var claims = new ClaimsPageViewModel(Services.real(), threads);
         claims.show(loaded);
         claims.induction()
-                .decide(new Subject("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
+                .check(new Subject("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
         var done = (InductionViewModel.State.Done) claims.induction().stateProperty().get();
         assertAgrees(
                 ReportLine.of(done.subject(), new InductionDocument(done.report()).summary()),

@@ -29,46 +29,50 @@ public final class ClaimActions {
     private final ClaimsPageViewModel claims;
     private final SourceViewModel source;
     private final FormViewModel form;
-    private final Attempt attempt;
-    private final BooleanBinding possible;
+    private final Instantiator instantiator;
+    private final BooleanBinding canCheck;
     private final BooleanBinding editable;
 
     /// Instantiates a model and runs an action on it, reporting any model error to the user.
     @FunctionalInterface
-    interface Attempt {
-        void with(Loaded model, Consumer<Subject> then);
+    interface Instantiator {
+        void instantiate(Loaded model, Consumer<Subject> callback);
     }
 
-    /// @param hunting whether a manual bug hunt has disabled searches
+    /// @param bugHunt whether a manual bug hunt has disabled searches
     ///
-    /// @param unready supplies the reason that the model cannot be checked, or an empty string
+    /// @param whyNotReady supplies the reason that the model cannot be checked, or an empty string
     ClaimActions(
             ClaimsPageViewModel claims,
             SourceViewModel source,
             FormViewModel form,
-            ObservableBooleanValue hunting,
-            Supplier<String> unready,
-            Attempt attempt) {
+            ObservableBooleanValue bugHunt,
+            Supplier<String> whyNotReady,
+            Instantiator instantiator) {
         this.claims = claims;
         this.source = source;
         this.form = form;
-        this.attempt = attempt;
+        this.instantiator = instantiator;
         editable =
                 Bindings.createBooleanBinding(
-                        () -> source.homeProperty().get().isPresent(), source.homeProperty());
-        possible =
+                        () -> source.saveLocationProperty().get().isPresent(),
+                        source.saveLocationProperty());
+        canCheck =
                 Bindings.createBooleanBinding(
-                        () -> unready.get().isEmpty() && !hunting.get() && !claims.working().get(),
-                        hunting,
+                        () ->
+                                whyNotReady.get().isEmpty()
+                                        && !bugHunt.get()
+                                        && !claims.working().get(),
+                        bugHunt,
                         source.stateProperty(),
                         source.dirtyProperty(),
-                        source.clashingProperty(),
+                        source.conflictingFileProperty(),
                         form.problem(),
                         claims.working());
     }
 
-    public BooleanBinding possible() {
-        return possible;
+    public BooleanBinding canCheck() {
+        return canCheck;
     }
 
     public void checkSelected() {
@@ -81,23 +85,29 @@ public final class ClaimActions {
     }
 
     /// Decides whether the chosen invariants are inductive.
-    public void decideInduction() {
-        saved(this::decide);
+    public void checkInduction() {
+        withSavedModel(this::checkInduction);
     }
 
     /// Infers lemmas for the selected properties.
     public void inferLemmas() {
-        saved(model -> {
+        withSavedModel(model -> {
             claims.show(model);
-            attempt.with(
+            instantiator.instantiate(
                     model,
                     _ -> {
                         var spec = source.specProperty().get();
                         var inference = claims.inference();
                         var command =
-                                form.induction("infer", spec, "--property", inference.chosen());
+                                form.inductionCommand(
+                                        "infer", spec, "--property", inference.chosen());
                         inference.infer(
-                                new Subject(spec, model, form.whole(model), Plan.DEFAULT, command));
+                                new Subject(
+                                        spec,
+                                        model,
+                                        form.instanceWithAllClaims(model),
+                                        Plan.DEFAULT,
+                                        command));
                     });
         });
     }
@@ -113,50 +123,56 @@ public final class ClaimActions {
                 instanceof InferenceViewModel.State.Done(var subject, var result))) {
             return;
         }
-        var place = LemmaSource.of(subject.model()).orElseThrow();
-        var original = place.span().file();
-        var open =
+        var insertionPoint = LemmaSource.of(subject.model()).orElseThrow();
+        var original = insertionPoint.span().file();
+        var openFile =
                 source.filesProperty().get().stream()
                         .filter(file -> file.shortName().equals(original.simpleName()))
                         .filter(file ->
                                 file.textProperty().get().lines().toList().equals(original.lines()))
                         .findFirst();
-        if (open.isEmpty()) {
+        if (openFile.isEmpty()) {
             claims.inference()
-                    .refuse(
+                    .showError(
                             "The source differs from the model that the lemmas are for. Save your"
                                 + " changes, open the model without a variant, and infer the lemmas"
                                 + " again.");
             return;
         }
-        var edited = new SourceFile(original.name(), open.get().textProperty().get());
-        var span = new Span(edited, place.span().firstLine(), place.span().lastLine());
-        open.get().textProperty().set(new LemmaSource(span).with(result.lemmas()).text());
+        var edited = new SourceFile(original.name(), openFile.get().textProperty().get());
+        var span =
+                new Span(
+                        edited,
+                        insertionPoint.span().firstLine(),
+                        insertionPoint.span().lastLine());
+        openFile.get().textProperty().set(new LemmaSource(span).with(result.lemmas()).text());
         source.save();
     }
 
     private void check(List<String> names) {
-        saved(model -> check(model, names));
+        withSavedModel(model -> check(model, names));
     }
 
-    private void saved(Consumer<Loaded> then) {
-        if (possible.get()) {
-            source.current(then);
+    private void withSavedModel(Consumer<Loaded> callback) {
+        if (canCheck.get()) {
+            source.withCurrentModel(callback);
         }
     }
 
     private void check(Loaded model, List<String> names) {
         claims.show(model);
-        attempt.with(model, _ -> claims.check(together(model, names), alone(model, names)));
+        instantiator.instantiate(
+                model,
+                _ -> claims.check(combinedTask(model, names), individualTasks(model, names)));
     }
 
-    private Task together(Loaded model, List<String> names) {
+    private Task combinedTask(Loaded model, List<String> names) {
         return names.size() == 1
                 ? task(model, names)
-                : task(model, names, form.whole(model), List.of());
+                : task(model, names, form.instanceWithAllClaims(model), List.of());
     }
 
-    private List<Task> alone(Loaded model, List<String> names) {
+    private List<Task> individualTasks(Loaded model, List<String> names) {
         return names.size() == 1
                 ? List.of()
                 : names.stream().map(name -> task(model, List.of(name))).toList();
@@ -166,25 +182,35 @@ public final class ClaimActions {
         return task(model, names, form.instance(model, names.getFirst()), names);
     }
 
-    /// @param named the claims that the command line names; all when it names none
-    private Task task(Loaded model, List<String> names, Instance instance, List<String> named) {
+    /// @param commandLineClaims the claims that the command line names; all when it names none
+    private Task task(
+            Loaded model, List<String> names, Instance instance, List<String> commandLineClaims) {
         var spec = source.specProperty().get();
         var plan = form.options().plan().withDeadlock(false);
-        var command = form.command(spec, named);
+        var command = form.command(spec, commandLineClaims);
         return new Task(names, new Subject(spec, model, instance, plan, command));
     }
 
-    private void decide(Loaded model) {
+    private void checkInduction(Loaded model) {
         claims.show(model);
-        attempt.with(
+        instantiator.instantiate(
                 model,
                 _ -> {
                     var spec = source.specProperty().get();
                     var induction = claims.induction();
                     var command =
-                            form.induction("induct", spec, "--invariant", induction.command());
-                    induction.decide(
-                            new Subject(spec, model, form.whole(model), Plan.DEFAULT, command));
+                            form.inductionCommand(
+                                    "induct",
+                                    spec,
+                                    "--invariant",
+                                    induction.commandLineInvariants());
+                    induction.check(
+                            new Subject(
+                                    spec,
+                                    model,
+                                    form.instanceWithAllClaims(model),
+                                    Plan.DEFAULT,
+                                    command));
                 });
     }
 }

@@ -19,12 +19,12 @@ record Commands(
         Runs runs,
         ModelCommands modelCommands,
         Pages pages,
-        Moves moves,
+        Navigation navigation,
         ViewCommands views) {
 
     /// Commands that open and save files.
     record Files(
-            Command begin,
+            Command newProtocol,
             Command open,
             Command openFolder,
             Command save,
@@ -39,26 +39,27 @@ record Commands(
                             () -> source.fileProperty().get().isPresent(), source.fileProperty());
             var writable =
                     Bindings.createBooleanBinding(
-                            () -> source.homeProperty().get().isPresent(), source.homeProperty());
-            var exploring = Moves.isOn(model, Page.EXPLORE);
+                            () -> source.saveLocationProperty().get().isPresent(),
+                            source.saveLocationProperty());
+            var exploring = Navigation.isCurrentPage(model, Page.EXPLORE);
             return new Files(
                     new Command(
                             "New protocol…",
                             Feather.PLUS,
                             List.of("Shortcut+N"),
-                            () -> model.saving().begin(choosers)),
+                            () -> model.saveActions().newProtocol(choosers)),
                     new Command(
                             "Open file…",
                             Feather.FILE_PLUS,
                             List.of("Shortcut+O"),
-                            () -> choosers.file().ifPresent(at -> model.open(at.toString()))),
+                            () -> choosers.file().ifPresent(path -> model.open(path.toString()))),
                     new Command(
                             "Open folder…",
                             Feather.FOLDER_PLUS,
                             List.of("Shortcut+Shift+O"),
                             () ->
                                     choosers.folder("Open a folder of sources")
-                                            .ifPresent(at -> model.open(at.toString()))),
+                                            .ifPresent(path -> model.open(path.toString()))),
                     new Command(
                             "Save",
                             Feather.SAVE,
@@ -76,7 +77,7 @@ record Commands(
                             Feather.COPY,
                             List.of("Shortcut+Shift+S"),
                             open,
-                            () -> model.saving().copy(choosers)),
+                            () -> model.saveActions().saveCopy(choosers)),
                     new Command(
                             "Save the trace as…",
                             Feather.DOWNLOAD,
@@ -88,8 +89,8 @@ record Commands(
                             Feather.COLUMNS,
                             List.of(),
                             Bindings.createBooleanBinding(
-                                    () -> model.trace().showingProperty().get().isPresent(),
-                                    model.trace().showingProperty()),
+                                    () -> model.trace().displayedTraceProperty().get().isPresent(),
+                                    model.trace().displayedTraceProperty()),
                             () -> choosers.file().ifPresent(model.traceFiles()::compare)));
         }
     }
@@ -102,10 +103,10 @@ record Commands(
             Command checkOne,
             Command checkAll,
             Command estimate,
-            Command walk,
+            Command simulate,
             Command startCluster,
             Command followLogs,
-            Command endCluster) {
+            Command stopCluster) {
 
         static Runs of(WorkbenchViewModel model, Choosers choosers) {
             var run = model.run();
@@ -132,39 +133,39 @@ record Commands(
                             "Check the claim",
                             Feather.CHECK,
                             List.of("F7"),
-                            model.claiming().possible(),
-                            () -> onClaims(model, model.claiming()::checkSelected)),
+                            model.claimActions().canCheck(),
+                            () -> runOnClaimsPage(model, model.claimActions()::checkSelected)),
                     new Command(
                             "Check all claims",
                             Feather.CHECK_SQUARE,
                             List.of("Shift+F7"),
-                            model.claiming().possible(),
-                            () -> onClaims(model, model.claiming()::checkAll)),
+                            model.claimActions().canCheck(),
+                            () -> runOnClaimsPage(model, model.claimActions()::checkAll)),
                     new Command(
                             "Estimate the size",
                             Feather.BAR_CHART_2,
                             List.of("F8"),
-                            model.samples().size().working().not(),
-                            model.starting()::estimate),
+                            model.analyses().estimation().working().not(),
+                            model.runActions()::estimate),
                     new Command(
                             "Simulate",
                             Feather.SHUFFLE,
                             List.of("F9"),
-                            model.samples().walks().working().not(),
-                            model.starting()::walk),
+                            model.analyses().simulation().working().not(),
+                            model.runActions()::simulate),
                     new Command(
                             "Start the cluster",
                             Feather.SERVER,
                             List.of("F10"),
                             model.cluster().startable(),
-                            model.starting()::startCluster),
+                            model.runActions()::startCluster),
                     followLogs(model, choosers),
                     new Command(
                             "Stop the cluster",
                             Feather.POWER,
                             List.of("Shift+F10"),
                             model.cluster().running(),
-                            model.cluster()::end));
+                            model.cluster()::stop));
         }
 
         private static Command followLogs(WorkbenchViewModel model, Choosers choosers) {
@@ -175,10 +176,10 @@ record Commands(
                     model.cluster().startable(),
                     () ->
                             choosers.folder("Open a folder of step logs")
-                                    .ifPresent(model.starting()::followLogs));
+                                    .ifPresent(model.runActions()::followLogs));
         }
 
-        private static void onClaims(WorkbenchViewModel model, Runnable action) {
+        private static void runOnClaimsPage(WorkbenchViewModel model, Runnable action) {
             model.pageProperty().set(Page.CLAIMS);
             action.run();
         }
@@ -216,9 +217,9 @@ record Commands(
     }
 
     /// Commands that navigate an interactive exploration.
-    record Moves(
-            Command exploreOn,
-            Command searchOn,
+    record Navigation(
+            Command exploreFromHere,
+            Command searchFromHere,
             Command undo,
             Command redo,
             Command back,
@@ -227,97 +228,103 @@ record Commands(
             Command random,
             List<Command> playback) {
 
-        static Moves of(WorkbenchViewModel window) {
-            var shown = isOn(window, Page.EXPLORE);
-            var walking =
+        static Navigation of(WorkbenchViewModel window) {
+            var onExplorePage = isCurrentPage(window, Page.EXPLORE);
+            var hasTrace =
                     Bindings.createBooleanBinding(
-                            () -> window.trace().showingProperty().get().isPresent(),
-                            window.trace().showingProperty());
-            var somewhere = shown.or(walking);
-            var running = isOn(window, Page.CLUSTER);
+                            () -> window.trace().displayedTraceProperty().get().isPresent(),
+                            window.trace().displayedTraceProperty());
+            var hasSelectedState = onExplorePage.or(hasTrace);
+            var onClusterPage = isCurrentPage(window, Page.CLUSTER);
             var explore = window.explore();
-            return new Moves(
+            return new Navigation(
                     new Command(
                             "Explore from here",
                             Feather.COMPASS,
                             List.of("Shortcut+E"),
-                            window.cluster().steps().anyProperty().and(running).or(walking),
-                            window.starting()::exploreFromHere),
+                            window.cluster()
+                                    .steps()
+                                    .hasStepsProperty()
+                                    .and(onClusterPage)
+                                    .or(hasTrace),
+                            window.runActions()::exploreFromHere),
                     new Command(
                             "Check from here",
                             Feather.PLAY_CIRCLE,
                             List.of("Shortcut+F5"),
-                            somewhere,
-                            window.starting()::searchFromHere),
+                            hasSelectedState,
+                            window.runActions()::searchFromHere),
                     new Command(
                             "Undo in Explore",
                             Feather.CORNER_UP_LEFT,
                             List.of("Shortcut+Z"),
-                            shown,
+                            onExplorePage,
                             explore::undo),
                     new Command(
                             "Redo in Explore",
                             Feather.CORNER_UP_RIGHT,
                             List.of("Shortcut+Shift+Z", "Shortcut+Y"),
-                            shown,
+                            onExplorePage,
                             explore::redo),
                     new Command(
                             "Step back",
                             Feather.CHEVRON_LEFT,
                             List.of("Alt+Left"),
-                            shown,
+                            onExplorePage,
                             explore::back),
                     new Command(
                             "Step forward",
                             Feather.CHEVRON_RIGHT,
                             List.of("Alt+Right"),
-                            shown,
+                            onExplorePage,
                             explore::forward),
                     new Command(
                             "Back to the initial state",
                             Feather.SKIP_BACK,
                             List.of("Alt+Home"),
-                            shown,
+                            onExplorePage,
                             explore::restart),
                     new Command(
                             "Random step",
                             Feather.SHUFFLE,
                             List.of("Shortcut+R"),
-                            shown,
-                            explore.choices()::takeAny),
-                    playback(explore.playback(), shown));
+                            onExplorePage,
+                            explore.choices()::takeRandomStep),
+                    playback(explore.playback(), onExplorePage));
         }
 
-        private static List<Command> playback(PlaybackViewModel model, BooleanBinding shown) {
+        private static List<Command> playback(
+                PlaybackViewModel model, BooleanBinding onExplorePage) {
             var playing = model.playingProperty();
             return List.of(
                     new Command(
                             "Play or pause",
                             Feather.PLAY,
                             List.of("Shortcut+P"),
-                            shown,
+                            onExplorePage,
                             () -> playing.set(!playing.get())),
                     new Command(
                             "Deliver all",
                             Feather.MAIL,
                             List.of("Shortcut+D"),
-                            shown,
+                            onExplorePage,
                             model::deliverAll),
                     new Command(
                             "Run until quiet",
                             Feather.FAST_FORWARD,
                             List.of("Shortcut+U"),
-                            shown,
+                            onExplorePage,
                             model::runUntilQuiet));
         }
 
-        private static BooleanBinding isOn(WorkbenchViewModel window, Page page) {
+        private static BooleanBinding isCurrentPage(WorkbenchViewModel window, Page page) {
             return Bindings.createBooleanBinding(
                     () -> window.pageProperty().get() == page, window.pageProperty());
         }
 
         List<Command> all() {
-            return List.of(exploreOn, searchOn, undo, redo, back, forward, restart, random);
+            return List.of(
+                    exploreFromHere, searchFromHere, undo, redo, back, forward, restart, random);
         }
     }
 }

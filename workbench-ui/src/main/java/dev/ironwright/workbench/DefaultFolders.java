@@ -15,28 +15,30 @@ final class DefaultFolders {
 
     /// Returns a folder in `parent` that does not exist: `name`, or else `name-2`, and so on.
     static Path unused(Path parent, String name) {
-        return first(parent, name, folder -> !Files.exists(folder));
+        return firstAcceptable(parent, name, folder -> !Files.exists(folder));
     }
 
     /// Returns the folder in `parent` for a model's implementation, reusing an earlier one. The
     /// suffix distinguishes it from the model's own project, which has the model's name.
     static Path generated(Path parent, String model) {
         var name = model.replace(':', '-') + "-generated";
-        return first(parent, name, GeneratedProject::acceptsFolder);
+        return firstAcceptable(parent, name, GeneratedProject::acceptsFolder);
     }
 
     /// Returns the folder that contains the project if `folder` is among a project's sources,
     /// and otherwise `folder`. A project created among the sources would be compiled with them.
     static Path outsideSources(Path folder) {
-        for (var at = folder.toAbsolutePath(); at != null; at = at.getParent()) {
-            if (at.endsWith(SOURCE_ROOT)) {
-                return at.resolve("../../../..").normalize();
+        for (var ancestor = folder.toAbsolutePath();
+                ancestor != null;
+                ancestor = ancestor.getParent()) {
+            if (ancestor.endsWith(SOURCE_ROOT)) {
+                return ancestor.resolve("../../../..").normalize();
             }
         }
         return folder;
     }
 
-    private static Path first(Path parent, String name, Predicate<Path> acceptable) {
+    private static Path firstAcceptable(Path parent, String name, Predicate<Path> acceptable) {
         var folder = parent.resolve(name);
         for (int number = 2; !acceptable.test(folder); number++) {
             folder = parent.resolve(name + "-" + number);

@@ -11,13 +11,13 @@ import java.util.Optional;
 record DiagramSource(ExecutionDiagrams diagrams) {
 
     /// State machines are those of what was searched last.
-    void search(RunViewModel run) {
+    void bindToSearch(RunViewModel run) {
         var machine = diagrams.machine();
         run.stateProperty()
                 .subscribe(state -> {
                     switch (state) {
                         case RunState.Finished(var subject, var report, _)
-                                when subject.after().isEmpty() ->
+                                when subject.prefix().isEmpty() ->
                                 machine.show(subject.spec(), Optional.of(report));
                         case RunState.Idle _ -> machine.show("", Optional.empty());
                         case RunState.Finished _, RunState.Running _, RunState.Crashed _ -> {}
@@ -26,16 +26,16 @@ record DiagramSource(ExecutionDiagrams diagrams) {
     }
 
     /// The execution is the trace that is walked.
-    void walk(TraceViewModel trace) {
-        trace.showingProperty()
-                .subscribe(now ->
-                        now.ifPresentOrElse(
+    void bindToTrace(TraceViewModel trace) {
+        trace.displayedTraceProperty()
+                .subscribe(value ->
+                        value.ifPresentOrElse(
                                 it ->
                                         diagrams.show(
                                                 it.subject().instance(),
                                                 it.trace(),
                                                 trace.selectedProperty().get()),
                                 diagrams::clear));
-        trace.selectedProperty().subscribe(now -> diagrams.select(now.intValue()));
+        trace.selectedProperty().subscribe(value -> diagrams.select(value.intValue()));
     }
 }

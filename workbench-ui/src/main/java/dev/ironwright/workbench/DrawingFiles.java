@@ -23,31 +23,36 @@ public final class DrawingFiles {
     }
 
     /// Asks for a file, and writes it as its name says.
-    public void save(Exported<?> drawn, Choosers choosers) {
-        choosers.saveDrawing("drawing.svg", drawn.formats())
-                .ifPresent(file -> save(file, drawn, () -> save(drawn, choosers)));
+    public void save(Exported<?> drawing, Choosers choosers) {
+        choosers.saveDrawing("drawing.svg", drawing.formats())
+                .ifPresent(file -> save(file, drawing, () -> save(drawing, choosers)));
     }
 
-    private void save(Path file, Exported<?> drawn, Runnable again) {
-        var writer = drawn.writer(file);
+    private void save(Path file, Exported<?> drawing, Runnable chooseAnotherFile) {
+        var writer = drawing.writer(file);
         if (writer.isEmpty()) {
-            notices.tell("Unsupported file extension. Use one of: " + drawn.formats().allEndings());
+            notices.inform(
+                    "Unsupported file extension. Use one of: " + drawing.formats().allEndings());
             return;
         }
-        threads.ask(
-                writer.get()::get, export -> write("drawing", export, file, again), notices::fault);
+        threads.submit(
+                writer.get()::get,
+                export -> write("drawing", export, file, chooseAnotherFile),
+                notices::reportError);
     }
 
     /// Writes the files of an export, and reports the result and any warnings.
     ///
-    /// @param again asks for another file name
-    void write(String subject, Export export, Path file, Runnable again) {
+    /// @param chooseAnotherFile asks for another file name
+    void write(String subject, Export export, Path file, Runnable chooseAnotherFile) {
         var saved = "Saved the %s to %s".formatted(subject, export.destination(file));
         Runnable done =
                 () -> {
-                    notices.tell(saved);
-                    export.warnings().forEach(notices::tell);
+                    notices.inform(saved);
+                    export.warnings().forEach(notices::inform);
                 };
-        outputs.writeBytes(export.files(file), new Outputs.After(done, notices::fault, again));
+        outputs.writeBytes(
+                export.files(file),
+                new Outputs.Callbacks(done, notices::reportError, chooseAnotherFile));
     }
 }

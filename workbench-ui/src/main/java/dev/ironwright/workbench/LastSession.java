@@ -14,17 +14,17 @@ public record LastSession(Settings settings) {
     private static final String PAGE = "page";
 
     /// The pages worth restoring. Search results do not survive a restart.
-    private static final Set<Page> KEPT = Set.of(Page.EXPLORE, Page.CLAIMS, Page.CLUSTER);
+    private static final Set<Page> RESTORED_PAGES = Set.of(Page.EXPLORE, Page.CLAIMS, Page.CLUSTER);
 
     /// Reopens the last model and page, if the model still exists.
     public void reopen(WorkbenchViewModel window) {
         var last = settings.get(MODEL).filter(spec -> !spec.isEmpty());
         last.flatMap(spec -> ModelPlace.in(Path.of(""), spec))
                 .ifPresent(spec -> {
-                    var wanted = settings.get(PAGE).orElse("");
+                    var savedPage = settings.get(PAGE).orElse("");
                     window.open(spec);
-                    KEPT.stream()
-                            .filter(page -> page.name().equals(wanted))
+                    RESTORED_PAGES.stream()
+                            .filter(page -> page.name().equals(savedPage))
                             .findFirst()
                             .ifPresent(page ->
                                     WorkbenchApplication.onceReady(
@@ -41,7 +41,7 @@ public record LastSession(Settings settings) {
     }
 
     /// Starts persisting the open model and page.
-    public void remember(WorkbenchViewModel window) {
+    public void persistChanges(WorkbenchViewModel window) {
         window.source()
                 .specProperty()
                 .addListener((_, _, spec) -> settings.put(MODEL, absolute(spec)));

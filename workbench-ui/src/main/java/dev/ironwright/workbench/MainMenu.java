@@ -27,7 +27,7 @@ final class MainMenu extends MenuBar {
         add(
                 "_File",
                 List.of(
-                        List.of(files.begin(), files.open(), files.openFolder()),
+                        List.of(files.newProtocol(), files.open(), files.openFolder()),
                         List.of(files.save(), files.saveCopy()),
                         List.of(files.saveTrace(), files.compareStored()),
                         List.of(model.generate()),
@@ -45,14 +45,14 @@ final class MainMenu extends MenuBar {
                 List.of(
                         List.of(runs.start(), runs.pause(), runs.stop()),
                         List.of(runs.checkOne(), runs.checkAll()),
-                        List.of(runs.estimate(), runs.walk(), model.mutate(), model.reduce()),
-                        List.of(runs.startCluster(), runs.followLogs(), runs.endCluster())));
+                        List.of(runs.estimate(), runs.simulate(), model.mutate(), model.reduce()),
+                        List.of(runs.startCluster(), runs.followLogs(), runs.stopCluster())));
         add(
                 "E_xplore",
                 List.of(
-                        commands.moves().all(),
-                        commands.moves().playback(),
-                        List.of(model.hunt())));
+                        commands.navigation().all(),
+                        commands.navigation().playback(),
+                        List.of(model.bugHunt())));
         add("_Help", List.of(List.of(model.manual())));
     }
 

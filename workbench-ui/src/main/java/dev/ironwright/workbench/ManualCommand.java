@@ -18,10 +18,10 @@ final class ManualCommand {
                 "Manual",
                 Feather.HELP_CIRCLE,
                 List.of("F1"),
-                () -> choosers.manual(place(window.pageProperty().get())));
+                () -> choosers.showManual(sectionFor(window.pageProperty().get())));
     }
 
-    static String place(Page page) {
+    static String sectionFor(Page page) {
         return switch (page) {
             case START -> "getting-started.html";
             case MODEL -> "language.html";

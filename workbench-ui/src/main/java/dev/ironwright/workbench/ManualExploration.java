@@ -1,7 +1,7 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.workbench.ClaimActions.Attempt;
+import dev.ironwright.workbench.ClaimActions.Instantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ExplorationUpdate;
 import dev.ironwright.workbench.run.Subject;
@@ -18,24 +18,25 @@ import java.util.function.Consumer;
 public final class ManualExploration {
 
     private final WorkbenchViewModel window;
-    private final Attempt attempt;
+    private final Instantiator instantiator;
     private final ExplorationUpdate update;
-    private final BooleanBinding old;
+    private final BooleanBinding outdated;
 
     /// The model that was open when the latest exploration began.
-    private String beside = "";
+    private String specAtStart = "";
 
     /// The explorations started from the editor's model rather than from a scenario.
-    private final List<Subject> begun = new ArrayList<>();
+    private final List<Subject> startedFromEditor = new ArrayList<>();
 
-    ManualExploration(WorkbenchViewModel window, ExplorationUpdate update, Attempt attempt) {
+    ManualExploration(
+            WorkbenchViewModel window, ExplorationUpdate update, Instantiator instantiator) {
         this.update = update;
         this.window = window;
-        this.attempt = attempt;
-        old =
+        this.instantiator = instantiator;
+        outdated =
                 Bindings.createBooleanBinding(
-                        this::whetherOld,
-                        window.explore().movesProperty(),
+                        this::computeOutdated,
+                        window.explore().positionVersionProperty(),
                         window.source().stateProperty(),
                         window.source().dirtyProperty(),
                         window.form().command());
@@ -43,46 +44,47 @@ public final class ManualExploration {
 
     /// Saves edits, then explores the open model from an initial state.
     public void begin() {
-        with(window.explore()::begin);
+        withCurrentSubject(window.explore()::begin);
     }
 
     /// Starts an exploration unless the open model already has one.
-    public void beginUnlessBegun() {
-        var other =
-                !window.explore().begun() || !beside.equals(window.source().specProperty().get());
-        if (other && window.unready().isEmpty()) {
+    public void beginIfNeeded() {
+        var needsNew =
+                !window.explore().isOpen()
+                        || !specAtStart.equals(window.source().specProperty().get());
+        if (needsNew && window.whyNotReady().isEmpty()) {
             begin();
         }
     }
 
     /// Replays the explored steps against the edited model.
     public void replay() {
-        with(update::replay);
+        withCurrentSubject(update::replay);
     }
 
-    private void with(Consumer<Subject> then) {
-        beside = window.source().specProperty().get();
-        if (!window.unready().isEmpty()) {
-            window.notices().tell(window.unready());
+    private void withCurrentSubject(Consumer<Subject> callback) {
+        specAtStart = window.source().specProperty().get();
+        if (!window.whyNotReady().isEmpty()) {
+            window.notices().inform(window.whyNotReady());
             return;
         }
         window.source()
-                .current(model ->
-                        attempt.with(
+                .withCurrentModel(model ->
+                        instantiator.instantiate(
                                 model,
                                 subject -> {
-                                    begun.add(subject);
-                                    then.accept(subject);
+                                    startedFromEditor.add(subject);
+                                    callback.accept(subject);
                                 }));
     }
 
     /// Goes on from the end of an execution.
     ///
-    /// @param opened true when it is one of what the source and the form say
-    void begin(Subject subject, Trace execution, boolean opened) {
-        beside = window.source().specProperty().get();
-        if (opened) {
-            begun.add(subject);
+    /// @param fromEditor true when it is one of what the source and the form say
+    void begin(Subject subject, Trace execution, boolean fromEditor) {
+        specAtStart = window.source().specProperty().get();
+        if (fromEditor) {
+            startedFromEditor.add(subject);
         }
         window.explore().begin(subject, execution);
         window.pageProperty().set(Page.EXPLORE);
@@ -90,7 +92,7 @@ public final class ManualExploration {
 
     /// Shows a scenario file on the Explore page, instead of the open model.
     void openScenario(Path file) {
-        beside = window.source().specProperty().get();
+        specAtStart = window.source().specProperty().get();
         window.explore().openScenario(file);
         window.pageProperty().set(Page.EXPLORE);
     }
@@ -98,11 +100,11 @@ public final class ManualExploration {
     /// Shows the Explore page for a presentation, with the trace that the window was showing.
     void present() {
         var trace = window.trace();
-        trace.showingProperty()
+        trace.displayedTraceProperty()
                 .get()
                 .filter(_ -> window.pageProperty().get() != Page.EXPLORE)
                 .ifPresent(shown -> {
-                    beside = window.source().specProperty().get();
+                    specAtStart = window.source().specProperty().get();
                     window.explore()
                             .begin(shown.subject(), shown.trace(), trace.selectedProperty().get());
                 });
@@ -110,16 +112,16 @@ public final class ManualExploration {
     }
 
     /// Whether the source or form has changed since the exploration began.
-    public BooleanBinding isOld() {
-        return old;
+    public BooleanBinding isOutdated() {
+        return outdated;
     }
 
-    private boolean whetherOld() {
+    private boolean computeOutdated() {
         var source = window.source();
         var ready = source.stateProperty().get().ready();
         return window.explore()
                 .subject()
-                .filter(begun::contains)
+                .filter(startedFromEditor::contains)
                 .filter(subject -> subject.spec().equals(source.specProperty().get()))
                 .filter(subject ->
                         source.dirtyProperty().get()

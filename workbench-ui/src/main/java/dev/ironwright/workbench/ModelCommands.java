@@ -11,34 +11,34 @@ import java.util.List;
 
 /// Commands for manual bug hunts, mutation testing, code generation, trace reduction and help.
 record ModelCommands(
-        Command hunt, Command mutate, Command generate, Command reduce, Command manual) {
+        Command bugHunt, Command mutate, Command generate, Command reduce, Command manual) {
 
     static ModelCommands of(WorkbenchViewModel window, Choosers choosers) {
-        var showing = window.trace().showingProperty();
+        var showing = window.trace().displayedTraceProperty();
         return new ModelCommands(
                 new Command(
                         "Start or end a manual bug hunt",
                         Feather.CROSSHAIR,
                         List.of(),
-                        () -> window.hunt(!window.explore().huntingProperty().get())),
+                        () -> window.setBugHunt(!window.explore().bugHuntProperty().get())),
                 new Command(
                         "Run mutation testing",
                         Feather.SCISSORS,
                         List.of("Shift+F8"),
-                        window.samples().mutants().working().not(),
-                        window.starting()::mutate),
+                        window.analyses().mutation().working().not(),
+                        window.runActions()::mutate),
                 new Command(
                         "Generate the implementation…",
                         Feather.PACKAGE,
                         List.of("Shift+F9"),
-                        window.samples().code().working().not(),
-                        () -> choosers.outputFolder().ifPresent(window.starting()::generate)),
+                        window.analyses().generation().working().not(),
+                        () -> choosers.outputFolder().ifPresent(window.runActions()::generate)),
                 new Command(
                         "Reduce the trace to atomic steps",
                         Feather.MINIMIZE_2,
                         List.of(),
                         Bindings.createBooleanBinding(() -> showing.get().isPresent(), showing),
-                        window.starting()::reduce),
+                        window.runActions()::reduce),
                 ManualCommand.of(window, choosers));
     }
 }

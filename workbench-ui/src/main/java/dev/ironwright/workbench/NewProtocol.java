@@ -37,14 +37,14 @@ final class NewProtocol {
                                         + " variables and majority consensus. Each contains a"
                                         + " small passing model, a seeded bug and a test.",
                                 List.of(
-                                        answer("Messages", Template.MESSAGES),
-                                        answer("Shared variables", Template.SHARED),
-                                        answer("Paxos", Template.PAXOS))));
+                                        templateButton("Messages", Template.MESSAGES),
+                                        templateButton("Shared variables", Template.SHARED),
+                                        templateButton("Paxos", Template.PAXOS))));
     }
 
-    private Answer answer(String words, Template template) {
+    private Answer templateButton(String label, Template template) {
         return Answer.safe(
-                words,
+                label,
                 () ->
                         choosers.saveFolder("Create a protocol project", "my-protocol")
                                 .ifPresent(folder -> write(folder, template)));
@@ -59,14 +59,14 @@ final class NewProtocol {
             var source = folder.resolve(project.source());
             outputs.writeBytes(
                     files,
-                    new Outputs.After(
+                    new Outputs.Callbacks(
                             () -> window.open(source.toString()),
-                            window.notices()::fault,
+                            window.notices()::reportError,
                             this::begin));
         } catch (IllegalArgumentException e) {
-            window.notices().tell(String.valueOf(e.getMessage()));
+            window.notices().inform(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            window.notices().fault(e);
+            window.notices().reportError(e);
         }
     }
 }

@@ -23,46 +23,50 @@ import java.util.stream.Collectors;
 /// last search.
 final class PageBanner {
 
-    private static final int NAMED = 4;
+    private static final int MAX_NAMED_CLAIMS = 4;
 
     private final ObservableValue<Page> page;
     private final RunViewModel run;
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claims;
-    private final ObservableValue<String> opened;
+    private final ObservableValue<String> modelName;
 
     PageBanner(
             ObservableValue<Page> page,
             RunViewModel run,
             TraceViewModel trace,
             ClaimsPageViewModel claims,
-            ObservableValue<String> opened) {
+            ObservableValue<String> modelName) {
         this.page = page;
         this.run = run;
         this.trace = trace;
         this.claims = claims;
-        this.opened = opened;
+        this.modelName = modelName;
     }
 
     /// Returns the banner, or empty if the last search's banner applies.
-    ObjectBinding<Optional<Banner>> words() {
+    ObjectBinding<Optional<Banner>> banner() {
         return Bindings.createObjectBinding(
-                this::say,
+                this::computeBanner,
                 page,
                 run.stateProperty(),
-                trace.showingProperty(),
+                trace.displayedTraceProperty(),
                 claims.rowsProperty(),
-                claims.doing(),
-                claims.remarkProperty(),
-                opened);
+                claims.status(),
+                claims.warningProperty(),
+                modelName);
     }
 
-    private Optional<Banner> say() {
+    private Optional<Banner> computeBanner() {
         if (run.stateProperty().get().running()) {
             return Optional.empty();
         }
         return switch (page.getValue()) {
-            case TRACE -> trace.showingProperty().get().filter(this::foreign).map(PageBanner::of);
+            case TRACE ->
+                    trace.displayedTraceProperty()
+                            .get()
+                            .filter(this::isFromOtherRun)
+                            .map(PageBanner::of);
             case CLAIMS ->
                     Optional.of(claims.rowsProperty().get())
                             .filter(rows -> !rows.isEmpty())
@@ -72,7 +76,7 @@ final class PageBanner {
     }
 
     /// Returns whether the trace came from something other than the last search.
-    private boolean foreign(DisplayedTrace displayed) {
+    private boolean isFromOtherRun(DisplayedTrace displayed) {
         return run.stateProperty()
                 .get()
                 .subjectOfRun()
@@ -84,77 +88,82 @@ final class PageBanner {
         var headline = displayed.subject().name() + " " + displayed.title();
         int steps = displayed.trace().length() - 1;
         return switch (displayed.ending()) {
-            case NEVER -> new Banner(Severity.BAD, headline, "It " + displayed.detail() + ".", "");
+            case LIVENESS_VIOLATED ->
+                    new Banner(Severity.BAD, headline, "It " + displayed.detail() + ".", "");
             case REACHED ->
-                    new Banner(Severity.GOOD, headline + after(steps), "", displayed.detail());
-            case VIOLATED, UNINDUCTIVE, DEADLOCKED, MISTAKEN, FARTHEST ->
-                    new Banner(Severity.BAD, headline + after(steps), "", displayed.detail());
+                    new Banner(Severity.GOOD, headline + afterSteps(steps), "", displayed.detail());
+            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, CLOSEST_TO_GOAL ->
+                    new Banner(Severity.BAD, headline + afterSteps(steps), "", displayed.detail());
         };
     }
 
-    private static String after(int steps) {
+    private static String afterSteps(int steps) {
         return " after " + count(steps, "step");
     }
 
     private Banner of(List<ClaimRow> rows) {
-        var doing = claims.doing().get();
-        if (!doing.isEmpty()) {
-            return new Banner(Severity.WORKING, "Checking " + opened.getValue(), doing, "");
+        var status = claims.status().get();
+        if (!status.isEmpty()) {
+            return new Banner(Severity.WORKING, "Checking " + modelName.getValue(), status, "");
         }
-        if (rows.stream().allMatch(row -> row.finding().outcome() == ClaimVerdict.NOT_ASKED)) {
+        if (rows.stream().allMatch(row -> row.finding().outcome() == ClaimVerdict.NOT_CHECKED)) {
             return new Banner(
                     Severity.NEUTRAL,
-                    "%s has %s".formatted(opened.getValue(), count(rows.size(), "claim")),
+                    "%s has %s".formatted(modelName.getValue(), count(rows.size(), "claim")),
                     "Press Shift+F7 to check all claims, or F7 to check the selected one.",
                     "");
         }
-        var mood = claims.remarkProperty().get().isEmpty() ? mood(rows) : Severity.NEUTRAL;
-        return new Banner(mood, headline(rows), tally(rows), "");
+        var severity = claims.warningProperty().get().isEmpty() ? severity(rows) : Severity.NEUTRAL;
+        return new Banner(severity, headline(rows), countVerdicts(rows), "");
     }
 
-    private static Severity mood(List<ClaimRow> rows) {
-        if (rows.stream().anyMatch(row -> row.finding().outcome().bad())) {
+    private static Severity severity(List<ClaimRow> rows) {
+        if (rows.stream().anyMatch(row -> row.finding().outcome().isFailure())) {
             return Severity.BAD;
         }
         return rows.stream()
                         .map(row -> row.finding().outcome())
-                        .allMatch(outcome -> outcome.good() || outcome == ClaimVerdict.NOT_ASKED)
+                        .allMatch(outcome ->
+                                outcome.isSuccess() || outcome == ClaimVerdict.NOT_CHECKED)
                 ? Severity.GOOD
                 : Severity.CAUTION;
     }
 
     private String headline(List<ClaimRow> rows) {
-        var bad = rows.stream().filter(row -> row.finding().outcome().bad()).toList();
-        if (!bad.isEmpty()) {
-            var more = bad.size() > NAMED ? " and %d more".formatted(bad.size() - NAMED) : "";
-            var names = bad.stream().limit(NAMED).map(ClaimRow::name);
+        var failed = rows.stream().filter(row -> row.finding().outcome().isFailure()).toList();
+        if (!failed.isEmpty()) {
+            var suffix =
+                    failed.size() > MAX_NAMED_CLAIMS
+                            ? " and %d more".formatted(failed.size() - MAX_NAMED_CLAIMS)
+                            : "";
+            var names = failed.stream().limit(MAX_NAMED_CLAIMS).map(ClaimRow::name);
             return "%s: %s: %s%s"
                     .formatted(
-                            opened.getValue(),
-                            bad.size() == 1 ? "1 claim fails" : bad.size() + " claims fail",
+                            modelName.getValue(),
+                            failed.size() == 1 ? "1 claim fails" : failed.size() + " claims fail",
                             names.collect(Collectors.joining(", ")),
-                            more);
+                            suffix);
         }
-        return rows.stream().allMatch(row -> row.finding().outcome().good())
-                ? opened.getValue() + " satisfies all its claims"
-                : opened.getValue() + ": no violation found";
+        return rows.stream().allMatch(row -> row.finding().outcome().isSuccess())
+                ? modelName.getValue() + " satisfies all its claims"
+                : modelName.getValue() + ": no violation found";
     }
 
     /// How many came to what, such as `holds 7, violated 1`, in the order of the outcomes.
-    private static String tally(List<ClaimRow> rows) {
+    private static String countVerdicts(List<ClaimRow> rows) {
         return rows.stream()
                 .map(row -> row.finding().outcome())
                 .sorted()
                 .collect(
                         Collectors.groupingBy(
-                                ClaimVerdict::word, LinkedHashMap::new, Collectors.counting()))
+                                ClaimVerdict::label, LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .collect(Collectors.joining(", "));
     }
 
-    private static String count(int number, String what) {
-        return number == 1 ? "1 " + what : number + " " + what + "s";
+    private static String count(int number, String noun) {
+        return number == 1 ? "1 " + noun : number + " " + noun + "s";
     }
 }

@@ -10,13 +10,13 @@ import dev.ironwright.workbench.source.SourceViewModel;
 record Readiness(
         SourceViewModel source, FormViewModel form, RunViewModel run, ExploreViewModel explore) {
 
-    static final String HUNTING =
+    static final String BUG_HUNT_MESSAGE =
             "Searches are disabled during a manual bug hunt. End the hunt in the Explore menu.";
 
     /// Returns why Run is disabled, or an empty string.
     String whyNotRun() {
-        if (explore.huntingProperty().get()) {
-            return HUNTING;
+        if (explore.bugHuntProperty().get()) {
+            return BUG_HUNT_MESSAGE;
         }
         if (run.stateProperty().get().running()) {
             return "A search is already running. Stop it first.";
@@ -24,11 +24,11 @@ record Readiness(
         if (source.stateProperty().get() instanceof ModelState.Compiling) {
             return ""; // It runs as soon as that is done.
         }
-        return unready();
+        return whyNotReady();
     }
 
     /// Returns why the model cannot be explored, or an empty string.
-    String unready() {
+    String whyNotReady() {
         var state = source.stateProperty().get();
         if (state instanceof ModelState.None) {
             return "No model is open. Select a protocol in the library.";
@@ -36,10 +36,10 @@ record Readiness(
         if (state instanceof ModelState.Compiling) {
             return "The model is being compiled.";
         }
-        var clash = source.clashingProperty().get();
-        if (clash.isPresent()) {
+        var conflict = source.conflictingFileProperty().get();
+        if (conflict.isPresent()) {
             return "Another program has changed %s. Choose which version to keep on the Model page."
-                    .formatted(clash.get().shortName());
+                    .formatted(conflict.get().shortName());
         }
         if (state instanceof ModelState.Broken && !source.dirtyProperty().get()) {
             return "The model does not compile: see the problems below the source.";

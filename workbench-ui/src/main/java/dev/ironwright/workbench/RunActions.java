@@ -1,7 +1,7 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.workbench.ClaimActions.Attempt;
+import dev.ironwright.workbench.ClaimActions.Instantiator;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.sampling.Analyses;
@@ -16,66 +16,72 @@ import java.util.function.Function;
 /// Starts searches, simulations and other operations on the open model, saving edits first.
 public final class RunActions {
 
-    private static final String HELD =
+    private static final String SEARCH_DISABLED_MESSAGE =
             "Searches are disabled. Answer the scenario's question or end the manual"
                     + " bug hunt first.";
 
     private final WorkbenchViewModel window;
-    private final Analyses samples;
-    private final Attempt attempt;
+    private final Analyses analyses;
+    private final Instantiator instantiator;
 
-    RunActions(WorkbenchViewModel window, Analyses samples, Attempt attempt) {
+    RunActions(WorkbenchViewModel window, Analyses analyses, Instantiator instantiator) {
         this.window = window;
-        this.samples = samples;
-        this.attempt = attempt;
+        this.analyses = analyses;
+        this.instantiator = instantiator;
     }
 
     public void run() {
-        if (window.hindrance().get().isEmpty()) {
-            saved(subject -> {
+        if (window.disabledReason().get().isEmpty()) {
+            withSavedModel(subject -> {
                 if (window.run().running().get()) {
                     return; // Somebody pressed the key twice.
                 }
-                var kept = window.form().kept(subject);
+                var checkpointed = window.form().withCheckpoint(subject);
                 window.trace().clear();
                 window.pageProperty().set(Page.SEARCH);
-                window.run().start(kept);
+                window.run().start(checkpointed);
             });
         }
     }
 
     public void estimate() {
-        ready(subject ->
-                samples.estimate(subject, flags -> window.form().estimate(subject.spec(), flags)));
+        runIfReady(subject ->
+                analyses.estimate(
+                        subject, flags -> window.form().estimateCommand(subject.spec(), flags)));
     }
 
-    public void walk() {
-        ready(subject ->
-                samples.walk(subject, flags -> window.form().simulation(subject.spec(), flags)));
+    public void simulate() {
+        runIfReady(subject ->
+                analyses.simulate(
+                        subject, flags -> window.form().simulationCommand(subject.spec(), flags)));
     }
 
     public void mutate() {
-        ready(subject ->
-                samples.mutate(subject, window.form().about("mutate", subject.spec(), Map.of())));
+        runIfReady(subject ->
+                analyses.mutate(
+                        subject, window.form().modelCommand("mutate", subject.spec(), Map.of())));
     }
 
     /// Generates the implementation into a subfolder of `folder`.
     public void generate(Path folder) {
-        ready(subject -> {
-            var made = DefaultFolders.generated(folder, subject.name());
-            var out = Map.of("--out", made.toString());
-            samples.generate(subject, made, window.form().about("generate", subject.spec(), out));
+        runIfReady(subject -> {
+            var outputFolder = DefaultFolders.generated(folder, subject.name());
+            var flags = Map.of("--out", outputFolder.toString());
+            analyses.generate(
+                    subject,
+                    outputFolder,
+                    window.form().modelCommand("generate", subject.spec(), flags));
         });
     }
 
     /// Reduces the trace that is shown to atomic steps.
     public void reduce() {
         window.trace()
-                .showingProperty()
+                .displayedTraceProperty()
                 .get()
                 .ifPresent(it -> {
                     window.pageProperty().set(Page.TRACE);
-                    samples.reduce(it.subject(), it.trace());
+                    analyses.reduce(it.subject(), it.trace());
                 });
     }
 
@@ -84,88 +90,94 @@ public final class RunActions {
         if (window.pageProperty().get() == Page.CLUSTER) {
             window.cluster()
                     .steps()
-                    .explore((it, way) -> window.manualExploration().begin(it, way, false));
+                    .explore((it, execution) ->
+                            window.manualExploration().begin(it, execution, false));
             return;
         }
         var trace = window.trace();
-        trace.showingProperty()
+        trace.displayedTraceProperty()
                 .get()
                 .ifPresent(it ->
-                        window.manualExploration().begin(it.subject(), trace.untilHere(it), true));
+                        window.manualExploration()
+                                .begin(it.subject(), trace.prefixToSelection(it), true));
     }
 
     /// Searches from the state selected on the Trace or Explore page.
     public void searchFromHere() {
-        if (window.pageProperty().get() == Page.EXPLORE && window.explore().isHeld()) {
-            window.notices().tell(HELD);
+        if (window.pageProperty().get() == Page.EXPLORE && window.explore().isSearchDisabled()) {
+            window.notices().inform(SEARCH_DISABLED_MESSAGE);
         } else if (window.run().running().get()) {
-            window.notices().tell("A search is already running. Stop it first.");
+            window.notices().inform("A search is already running. Stop it first.");
         } else if (window.pageProperty().get() == Page.EXPLORE) {
             search(plan -> window.explore().searchFromHere(plan));
-            if (window.explore().visits().filter(it -> it.current().beyond()).isPresent()) {
+            if (window.explore().tree().filter(it -> it.current().outOfBounds()).isPresent()) {
                 window.notices()
-                        .tell(
+                        .inform(
                                 "This search starts outside the checked bounds. It uses the bounds"
                                     + " of manual exploration, and stops after at most one million"
                                     + " states.");
             }
         } else {
-            window.trace().showingProperty().get().ifPresent(this::onward);
+            window.trace().displayedTraceProperty().get().ifPresent(this::searchFromSelectedState);
         }
     }
 
-    private void onward(DisplayedTrace displayed) {
-        if (displayed.ending() == DisplayedTrace.Ending.UNINDUCTIVE) {
+    private void searchFromSelectedState(DisplayedTrace displayed) {
+        if (displayed.ending() == DisplayedTrace.Ending.NOT_INDUCTIVE) {
             window.notices()
-                    .tell(
+                    .inform(
                             "This trace starts in a state that may be unreachable."
                                     + " Search from a trace that starts in an initial state.");
             return;
         }
         search(plan ->
-                Optional.of(displayed.subject().onward(window.trace().untilHere(displayed), plan)));
+                Optional.of(
+                        displayed
+                                .subject()
+                                .continuingFrom(
+                                        window.trace().prefixToSelection(displayed), plan)));
     }
 
     private void search(Function<Plan, Optional<Subject>> subject) {
         try {
             subject.apply(window.form().options().plan())
-                    .ifPresent(later -> {
+                    .ifPresent(continuation -> {
                         window.trace().clear();
                         window.pageProperty().set(Page.SEARCH);
-                        window.run().start(later);
+                        window.run().start(continuation);
                     });
         } catch (IllegalArgumentException e) {
-            window.notices().tell(String.valueOf(e.getMessage()));
+            window.notices().inform(String.valueOf(e.getMessage()));
         }
     }
 
     public void startCluster() {
-        ready(Page.CLUSTER, window.cluster()::start);
+        runIfReady(Page.CLUSTER, window.cluster()::start);
     }
 
     /// Checks the step logs of externally started servers.
     public void followLogs(Path folder) {
-        ready(Page.CLUSTER, subject -> window.cluster().follow(subject, folder));
+        runIfReady(Page.CLUSTER, subject -> window.cluster().follow(subject, folder));
     }
 
-    private void ready(Consumer<Subject> then) {
-        ready(Page.SEARCH, then);
+    private void runIfReady(Consumer<Subject> callback) {
+        runIfReady(Page.SEARCH, callback);
     }
 
-    private void ready(Page page, Consumer<Subject> then) {
-        if (page == Page.SEARCH && window.explore().huntingProperty().get()) {
-            window.notices().tell(Readiness.HUNTING);
+    private void runIfReady(Page page, Consumer<Subject> callback) {
+        if (page == Page.SEARCH && window.explore().bugHuntProperty().get()) {
+            window.notices().inform(Readiness.BUG_HUNT_MESSAGE);
             return;
         }
-        if (!window.unready().isEmpty()) {
-            window.notices().tell(window.unready());
+        if (!window.whyNotReady().isEmpty()) {
+            window.notices().inform(window.whyNotReady());
             return;
         }
         window.pageProperty().set(page);
-        saved(then);
+        withSavedModel(callback);
     }
 
-    private void saved(Consumer<Subject> then) {
-        window.source().current(model -> attempt.with(model, then));
+    private void withSavedModel(Consumer<Subject> callback) {
+        window.source().withCurrentModel(model -> instantiator.instantiate(model, callback));
     }
 }

@@ -37,14 +37,14 @@ public final class SaveActions {
         this.source = source;
         this.outputs = outputs;
         this.recovery = recovery;
-        source.clashingProperty().subscribe(this::clashed);
+        source.conflictingFileProperty().subscribe(this::notifyConflict);
     }
 
-    private void clashed(Optional<OpenFile> file) {
+    private void notifyConflict(Optional<OpenFile> file) {
         if (window.pageProperty().get() != Page.MODEL) {
             file.ifPresent(it ->
                     window.notices()
-                            .tell(
+                            .inform(
                                     ("Another program has changed %s. Choose which"
                                                     + " version to keep on the Model page.")
                                             .formatted(it.shortName())));
@@ -52,18 +52,21 @@ public final class SaveActions {
     }
 
     /// Polls for external changes and backs up unsaved edits. Called every second.
-    public void watch() {
-        source.look();
-        recovery.ifPresent(Recovery::keep);
+    public void poll() {
+        source.pollForChanges();
+        recovery.ifPresent(Recovery::backUp);
     }
 
     /// Offers to recover edits left by a crash.
-    public void offerLost() {
-        recovery.ifPresent(from -> from.lost(all -> all.forEach((at, it) -> offer(from, at, it))));
+    public void offerRecovery() {
+        recovery.ifPresent(backups ->
+                backups.findOrphanedBackups(
+                        found -> found.forEach((path, it) -> offerRecovery(backups, path, it))));
     }
 
-    private void offer(Recovery from, Path place, Unsaved lost) {
-        var names = lost.texts().stream().map(Unsaved.Text::file).collect(Collectors.joining("\n"));
+    private void offerRecovery(Recovery backups, Path backupFile, Unsaved edits) {
+        var names =
+                edits.texts().stream().map(Unsaved.Text::file).collect(Collectors.joining("\n"));
         window.questions()
                 .ask(
                         new Question(
@@ -73,23 +76,25 @@ public final class SaveActions {
                                         Answer.safe(
                                                 "Recover",
                                                 () ->
-                                                        leave(() ->
+                                                        confirmDiscardingEdits(() ->
                                                                 window.recover(
-                                                                        lost,
+                                                                        edits,
                                                                         () ->
-                                                                                from.settled(
-                                                                                        place)))),
-                                        Answer.harmful("Discard", () -> from.settled(place)))));
+                                                                                backups.markHandled(
+                                                                                        backupFile)))),
+                                        Answer.destructive(
+                                                "Discard",
+                                                () -> backups.markHandled(backupFile)))));
     }
 
     /// Creates a new protocol project.
-    public void begin(Choosers choosers) {
-        leave(() -> new NewProtocol(window, choosers, outputs).begin());
+    public void newProtocol(Choosers choosers) {
+        confirmDiscardingEdits(() -> new NewProtocol(window, choosers, outputs).begin());
     }
 
     /// Writes a copy of the model, edits and all, and opens it: a file, or a new folder when the
     /// model has several.
-    public void copy(Choosers choosers) {
+    public void saveCopy(Choosers choosers) {
         var files = source.filesProperty().get();
         if (files.isEmpty()) {
             return;
@@ -98,11 +103,11 @@ public final class SaveActions {
                 files.size() == 1
                         ? choosers.saveAs(files.getFirst().shortName())
                         : choosers.saveFolder("Save a copy in a new folder", folderName());
-        target.ifPresent(at ->
+        target.ifPresent(path ->
                 write(
-                        ModelCopy.of(files, at),
-                        () -> window.show(at.toString()),
-                        () -> copy(choosers)));
+                        ModelCopy.of(files, path),
+                        () -> window.show(path.toString()),
+                        () -> saveCopy(choosers)));
     }
 
     private String folderName() {
@@ -112,43 +117,46 @@ public final class SaveActions {
     }
 
     /// Saves the editor's version of a conflicting file under another name.
-    public void mine(Choosers choosers) {
+    public void saveEditorVersion(Choosers choosers) {
         source.fileProperty()
                 .get()
                 .ifPresent(file ->
                         choosers.saveAs(file.shortName())
-                                .ifPresent(at ->
+                                .ifPresent(path ->
                                         write(
-                                                Map.of(at, file.copy()),
-                                                () -> settled(file, at),
-                                                () -> mine(choosers))));
+                                                Map.of(path, file.textForCopy()),
+                                                () -> resolveConflict(file, path),
+                                                () -> saveEditorVersion(choosers))));
     }
 
-    private void settled(OpenFile file, Path copy) {
-        window.notices().tell("Saved your version to " + copy);
-        if (file.clashProperty().get().orElse(null) instanceof EditConflict.Changed) {
+    private void resolveConflict(OpenFile file, Path copy) {
+        window.notices().inform("Saved your version to " + copy);
+        if (file.conflictProperty().get().orElse(null) instanceof EditConflict.Changed) {
             source.takeTheirs(file);
         } else if (source.filesProperty().get().size() == 1) {
             window.show(copy.toString());
         } else {
-            source.letGo(file);
+            source.closeFile(file);
         }
     }
 
-    private void write(Map<Path, String> texts, Runnable done, Runnable elsewhere) {
-        outputs.write(texts, new Outputs.After(done, window.notices()::fault, elsewhere));
+    private void write(Map<Path, String> texts, Runnable done, Runnable chooseAnotherFile) {
+        outputs.write(
+                texts,
+                new Outputs.Callbacks(done, window.notices()::reportError, chooseAnotherFile));
     }
 
-    /// Runs `then` once the user has confirmed losing any running search, edits or notes.
-    public void close(Runnable then) {
-        Runnable end =
+    /// Runs `callback` once the user has confirmed losing any running search, edits or notes.
+    public void close(Runnable callback) {
+        Runnable finish =
                 () -> {
-                    recovery.ifPresent(Recovery::forget);
-                    then.run();
+                    recovery.ifPresent(Recovery::deleteBackup);
+                    callback.run();
                 };
-        Runnable rest = () -> leave(() -> leaveNotes(end));
+        Runnable confirmUnsaved =
+                () -> confirmDiscardingEdits(() -> confirmDiscardingExploration(finish));
         if (!window.run().running().get()) {
-            rest.run();
+            confirmUnsaved.run();
             return;
         }
         window.questions()
@@ -157,13 +165,13 @@ public final class SaveActions {
                                 "Stop the search and close the window?",
                                 "A search is running. It can be resumed later only if"
                                         + " it has a checkpoint folder.",
-                                List.of(Answer.harmful("Stop and close", rest))));
+                                List.of(Answer.destructive("Stop and close", confirmUnsaved))));
     }
 
-    private void leaveNotes(Runnable then) {
-        var written = window.explore().scenario().unsaved();
-        if (written.isEmpty()) {
-            then.run();
+    private void confirmDiscardingExploration(Runnable callback) {
+        var showUnsaved = window.explore().scenario().findUnsaved();
+        if (showUnsaved.isEmpty()) {
+            callback.run();
             return;
         }
         window.questions()
@@ -177,35 +185,35 @@ public final class SaveActions {
                                                 "Show the exploration",
                                                 () -> {
                                                     window.pageProperty().set(Page.EXPLORE);
-                                                    written.get().run();
+                                                    showUnsaved.get().run();
                                                 }),
-                                        Answer.harmful("Close without saving", then))));
+                                        Answer.destructive("Close without saving", callback))));
     }
 
-    /// Runs `then` once all edits are saved or discarded.
-    public void leave(Runnable then) {
+    /// Runs `callback` once all edits are saved or discarded.
+    public void confirmDiscardingEdits(Runnable callback) {
         var unsaved = source.unsavedFiles();
         if (unsaved.isEmpty()) {
-            then.run();
+            callback.run();
             return;
         }
-        var one = unsaved.size() == 1;
+        var singleFile = unsaved.size() == 1;
         var names = unsaved.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
         window.questions()
                 .ask(
                         new Question(
-                                one
+                                singleFile
                                         ? "Save the changes to %s?"
                                                 .formatted(unsaved.getFirst().shortName())
                                         : "Save the changes to %d files?".formatted(unsaved.size()),
                                 names + "\n\nUnsaved changes will be lost.",
                                 List.of(
-                                        Answer.safe("Save", () -> source.write(then)),
-                                        Answer.harmful(
+                                        Answer.safe("Save", () -> source.write(callback)),
+                                        Answer.destructive(
                                                 "Discard the changes",
                                                 () -> {
                                                     source.discard();
-                                                    then.run();
+                                                    callback.run();
                                                 }))));
     }
 }

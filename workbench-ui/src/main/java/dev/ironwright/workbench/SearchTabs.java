@@ -19,30 +19,35 @@ final class SearchTabs {
             Commands commands,
             SourceView source,
             Consumer<Exported<?>> save) {
-        var samples = model.samples();
+        var analyses = model.analyses();
         return new Tab[] {
-            AnalysisTabs.size(samples.size(), commands.runs().estimate(), model::openTrace),
-            AnalysisTabs.walks(
-                    samples.walks(), samples.form(), commands.runs().walk(), model::openTrace),
-            machine(model, save),
-            AnalysisTabs.mutants(
-                    samples,
+            AnalysisTabs.estimation(
+                    analyses.estimation(), commands.runs().estimate(), model::openTrace),
+            AnalysisTabs.simulation(
+                    analyses.simulation(),
+                    analyses.form(),
+                    commands.runs().simulate(),
+                    model::openTrace),
+            stateMachineTab(model, save),
+            AnalysisTabs.mutation(
+                    analyses,
                     commands.modelCommands().mutate(),
                     place -> {
                         model.pageProperty().set(WorkbenchViewModel.Page.MODEL);
                         source.jump(place.file(), place.line(), 1);
                     }),
-            AnalysisTabs.code(samples.code(), commands.modelCommands().generate(), model::openTrace)
+            AnalysisTabs.generation(
+                    analyses.generation(), commands.modelCommands().generate(), model::openTrace)
         };
     }
 
     /// The atomic steps of a trace, which stand beside it.
-    static Tab steps(WorkbenchViewModel model, Commands commands) {
-        return AnalysisTabs.steps(
-                model.samples().steps(), commands.modelCommands().reduce(), model::openTrace);
+    static Tab atomicStepsTab(WorkbenchViewModel model, Commands commands) {
+        return AnalysisTabs.reduction(
+                model.analyses().reduction(), commands.modelCommands().reduce(), model::openTrace);
     }
 
-    private static Tab machine(WorkbenchViewModel model, Consumer<Exported<?>> save) {
+    private static Tab stateMachineTab(WorkbenchViewModel model, Consumer<Exported<?>> save) {
         var tab = new Tab("State machine");
         tab.setContent(new MachineView(model.diagrams().machine(), save, tab.selectedProperty()));
         return tab;

@@ -49,7 +49,7 @@ final class Toolbar extends HBox {
                 .addAll(
                         commands.views().library().iconButton(),
                         menus,
-                        bar(),
+                        separator(),
                         commands.files().save().iconButton(),
                         run,
                         pauseButton(),
@@ -66,7 +66,7 @@ final class Toolbar extends HBox {
                 });
     }
 
-    private static Separator bar() {
+    private static Separator separator() {
         return new Separator(Orientation.VERTICAL);
     }
 
@@ -102,12 +102,12 @@ final class Toolbar extends HBox {
         button.getStyleClass().addAll(shape, "page-button");
         button.setId("page-" + command.name().toLowerCase(Locale.ROOT));
         button.setMinWidth(USE_PREF_SIZE);
-        Buttons.explain(button, command.name() + " (" + command.keys().getFirst() + ")");
+        Buttons.setHelp(button, command.name() + " (" + command.keys().getFirst() + ")");
         button.setOnAction(_ -> {
             button.setSelected(true);
             command.run();
         });
-        model.pageProperty().subscribe(now -> button.setSelected(now == page));
+        model.pageProperty().subscribe(current -> button.setSelected(current == page));
         return button;
     }
 
@@ -115,9 +115,9 @@ final class Toolbar extends HBox {
         var button = commands.views().theme().iconButton();
         appearance
                 .themeProperty()
-                .subscribe(now ->
+                .subscribe(current ->
                         ((FontIcon) button.getGraphic())
-                                .setIconCode(now == Theme.LIGHT ? Feather.MOON : Feather.SUN));
+                                .setIconCode(current == Theme.LIGHT ? Feather.MOON : Feather.SUN));
         return button;
     }
 }

@@ -42,7 +42,7 @@ import java.util.OptionalInt;
 public final class TraceFiles {
 
     /// How the names of stored traces end that can be opened again.
-    public static final String STORED = ".itf.json";
+    public static final String ITF_EXTENSION = ".itf.json";
 
     private final WorkbenchViewModel window;
     private final Services.Opener opener;
@@ -60,62 +60,66 @@ public final class TraceFiles {
     /// True while there is an execution to save.
     BooleanBinding savable() {
         return Bindings.createBooleanBinding(
-                () -> shown().isPresent(),
+                () -> currentTrace().isPresent(),
                 window.pageProperty(),
-                window.trace().showingProperty(),
-                window.explore().movesProperty());
+                window.trace().displayedTraceProperty(),
+                window.explore().positionVersionProperty());
     }
 
     /// What the page shows: the path that was taken by hand, or else the trace.
-    private Optional<DisplayedTrace> shown() {
+    private Optional<DisplayedTrace> currentTrace() {
         return window.pageProperty().get() == Page.EXPLORE
-                ? explored(window.explore())
-                : window.trace().showingProperty().get();
+                ? exploredTrace(window.explore())
+                : window.trace().displayedTraceProperty().get();
     }
 
-    private static Optional<DisplayedTrace> explored(ExploreViewModel explore) {
-        var path = explore.visits().map(ExplorationTree::path);
+    private static Optional<DisplayedTrace> exploredTrace(ExploreViewModel explore) {
+        var path = explore.tree().map(ExplorationTree::path);
         return explore.subject()
                 .flatMap(subject ->
-                        path.map(all ->
-                                explored(
+                        path.map(nodes ->
+                                exploredTrace(
                                         subject,
-                                        all.getLast(),
+                                        nodes.getLast(),
                                         explore.scenario().titleProperty().get())));
     }
 
-    private static DisplayedTrace explored(Subject subject, ExplorationNode last, String story) {
-        var broken = last.standing().stream().flatMap(it -> it.broken().stream()).findFirst();
+    private static DisplayedTrace exploredTrace(
+            Subject subject, ExplorationNode last, String scenarioTitle) {
+        var violation =
+                last.claimResults().stream().flatMap(it -> it.violations().stream()).findFirst();
         var title =
-                broken.map(claim -> "violates " + claim.property())
-                        .orElse(story.isBlank() ? "explored by hand" : story);
+                violation
+                        .map(claim -> "violates " + claim.property())
+                        .orElse(scenarioTitle.isBlank() ? "explored by hand" : scenarioTitle);
         return new DisplayedTrace(
                 subject,
                 last.trace(),
-                broken.isPresent() ? Ending.VIOLATED : Ending.REACHED,
+                violation.isPresent() ? Ending.VIOLATED : Ending.REACHED,
                 title,
                 "");
     }
 
     /// Writes the execution that is shown to a file of the kind that its name says.
     public void save(Choosers choosers) {
-        shown().ifPresent(it ->
-                choosers.saveTrace(it.subject().model().model().name() + ".html")
-                        .ifPresent(file -> save(it, file, choosers)));
+        currentTrace()
+                .ifPresent(it ->
+                        choosers.saveTrace(it.subject().model().model().name() + ".html")
+                                .ifPresent(file -> save(it, file, choosers)));
     }
 
     private void save(DisplayedTrace shown, Path file, Choosers choosers) {
         var format = FileFormats.EXECUTION.of(file);
-        if (format.isEmpty() && !isStored(file.toString())) {
+        if (format.isEmpty() && !isItfFile(file.toString())) {
             window.notices()
-                    .tell(
+                    .inform(
                             "Unsupported file extension. Use one of: %s, %s"
-                                    .formatted(STORED, FileFormats.EXECUTION.allEndings()));
+                                    .formatted(ITF_EXTENSION, FileFormats.EXECUTION.allEndings()));
             return;
         }
         if (format.isEmpty() && leavesBounds()) {
             window.notices()
-                    .tell(
+                    .inform(
                             "A trace file cannot store steps outside the checked bounds. Save a"
                                     + " scenario instead.");
             return;
@@ -123,22 +127,25 @@ public final class TraceFiles {
         var diagram = CondensedSequence.of(selection());
         var notes = notes();
         var files = new DrawingFiles(outputs, window.notices(), threads);
-        threads.ask(
+        threads.submit(
                 () ->
                         format.map(it ->
                                         it.export(
                                                 execution(shown).showing(diagram).withNotes(notes)))
                                 .orElseGet(() ->
                                         Export.of(
-                                                stored(shown, notes)
+                                                toItfJson(shown, notes)
                                                         .getBytes(StandardCharsets.UTF_8))),
                 export -> files.write("trace", export, file, () -> save(choosers)),
-                window.notices()::fault);
+                window.notices()::reportError);
     }
 
     private boolean leavesBounds() {
         return window.pageProperty().get() == Page.EXPLORE
-                && window.explore().visits().filter(it -> it.path().getLast().beyond()).isPresent();
+                && window.explore()
+                        .tree()
+                        .filter(it -> it.path().getLast().outOfBounds())
+                        .isPresent();
     }
 
     private TraceSelection selection() {
@@ -156,8 +163,9 @@ public final class TraceFiles {
         var notes =
                 new ArrayList<>(
                         TraceNote.introduction(
-                                scenario.titleProperty().get(), scenario.storyProperty().get()));
-        var path = window.explore().visits().map(ExplorationTree::path).orElse(List.of());
+                                scenario.titleProperty().get(),
+                                scenario.descriptionProperty().get()));
+        var path = window.explore().tree().map(ExplorationTree::path).orElse(List.of());
         for (int state = 0; state < path.size(); state++) {
             for (var text : path.get(state).notes()) {
                 notes.add(new TraceNote(state, text));
@@ -178,7 +186,7 @@ public final class TraceFiles {
                 shown.loop());
     }
 
-    private static String stored(DisplayedTrace shown, List<TraceNote> notes) {
+    private static String toItfJson(DisplayedTrace shown, List<TraceNote> notes) {
         var subject = shown.subject();
         var claim = shown.title().substring(shown.title().lastIndexOf(' ') + 1);
         var origin =
@@ -189,34 +197,37 @@ public final class TraceFiles {
                         shown.ending().verdict(),
                         subject.instance().model().claim(claim).map(ClaimType::name));
         var json = ItfTrace.json(origin, TraceTree.of(shown.trace(), subject.instance()));
-        shown.loop().ifPresent(place -> json.addProperty("loop", place));
+        shown.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
         return ItfFile.sealed(TraceNote.addTo(json, notes));
     }
 
     /// True of the name of a stored trace.
-    static boolean isStored(String name) {
-        return name.endsWith(STORED);
+    static boolean isItfFile(String name) {
+        return name.endsWith(ITF_EXTENSION);
     }
 
     /// Opens a stored trace with its model, which replays it.
     void open(Path file) {
-        threads.ask(
-                () -> replayed(file),
+        threads.submit(
+                () -> readAndReplay(file),
                 shown -> {
                     if (!shown.subject().spec().equals(window.source().specProperty().get())) {
                         window.show(shown.subject().spec());
                     }
                     window.openTrace(shown);
                 },
-                window.notices()::fault);
+                window.notices()::reportError);
     }
 
     /// Shows a stored trace beside the one that is walked.
     void compare(Path file) {
-        threads.ask(() -> replayed(file), window.trace()::compareWith, window.notices()::fault);
+        threads.submit(
+                () -> readAndReplay(file),
+                window.trace()::compareWith,
+                window.notices()::reportError);
     }
 
-    private DisplayedTrace replayed(Path file) throws IOException {
+    private DisplayedTrace readAndReplay(Path file) throws IOException {
         var stored = ItfFile.read(InputFile.TRACE.read(file));
         var spec =
                 stored.model()

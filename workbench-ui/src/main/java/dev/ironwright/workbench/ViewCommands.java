@@ -50,7 +50,7 @@ record ViewCommands(
                         "Light or dark theme",
                         Feather.MOON,
                         List.of("Shortcut+Shift+L"),
-                        appearance::toggle);
+                        appearance::toggleTheme);
         var present =
                 new Command(
                         "Presentation mode",
@@ -100,12 +100,12 @@ record ViewCommands(
                                 "Shortcut+Equals",
                                 "Shortcut+Shift+Equals",
                                 "Shortcut+Add"),
-                        appearance::larger),
+                        appearance::zoomIn),
                 new Command(
                         "Zoom out",
                         Feather.ZOOM_OUT,
                         List.of("Shortcut+Minus", "Shortcut+Subtract"),
-                        appearance::smaller),
+                        appearance::zoomOut),
                 new Command(
                         "Reset zoom",
                         Feather.ROTATE_CCW,

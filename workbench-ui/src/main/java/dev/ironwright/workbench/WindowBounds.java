@@ -34,7 +34,7 @@ record WindowBounds(Settings settings) {
         stage.setMaximized(settings.get(KEY + ".maximized").filter("true"::equals).isPresent());
     }
 
-    void remember(Stage stage) {
+    void save(Stage stage) {
         settings.put(KEY + ".maximized", String.valueOf(stage.isMaximized()));
         if (!stage.isMaximized() && !stage.isIconified() && !stage.isFullScreen()) {
             settings.put(
@@ -52,18 +52,18 @@ record WindowBounds(Settings settings) {
     /// If no screen shows any part of them, the result is centred on the primary screen.
     static Rectangle2D fit(
             Optional<Rectangle2D> saved, Rectangle2D primary, List<Rectangle2D> screens) {
-        var wanted = saved.orElse(new Rectangle2D(0, 0, WIDTH, HEIGHT));
+        var preferred = saved.orElse(new Rectangle2D(0, 0, WIDTH, HEIGHT));
         var showing =
                 screens.stream()
-                        .filter(screen -> saved.isPresent() && overlap(screen, wanted) > 0)
-                        .max(Comparator.comparingDouble(screen -> overlap(screen, wanted)));
+                        .filter(screen -> saved.isPresent() && overlap(screen, preferred) > 0)
+                        .max(Comparator.comparingDouble(screen -> overlap(screen, preferred)));
         var screen = showing.orElse(primary);
-        double width = Math.min(Math.max(wanted.getWidth(), MIN_WIDTH), screen.getWidth());
-        double height = Math.min(Math.max(wanted.getHeight(), MIN_HEIGHT), screen.getHeight());
+        double width = Math.min(Math.max(preferred.getWidth(), MIN_WIDTH), screen.getWidth());
+        double height = Math.min(Math.max(preferred.getHeight(), MIN_HEIGHT), screen.getHeight());
         double spareX = screen.getWidth() - width;
         double spareY = screen.getHeight() - height;
-        double x = showing.isPresent() ? wanted.getMinX() - screen.getMinX() : spareX / 2;
-        double y = showing.isPresent() ? wanted.getMinY() - screen.getMinY() : spareY / 2;
+        double x = showing.isPresent() ? preferred.getMinX() - screen.getMinX() : spareX / 2;
+        double y = showing.isPresent() ? preferred.getMinY() - screen.getMinY() : spareY / 2;
         return new Rectangle2D(
                 screen.getMinX() + Math.clamp(x, 0, spareX),
                 screen.getMinY() + Math.clamp(y, 0, spareY),

@@ -36,14 +36,14 @@ final class WindowChoosers implements Choosers {
     }
 
     @Override
-    public void manual(String place) {
+    public void showManual(String section) {
         try {
             if (manual.isEmpty()) {
                 var folder = Files.createTempDirectory("ironwright-manual");
-                Manual.ofProgram().writeTo(folder);
+                Manual.bundled().writeTo(folder);
                 manual = Optional.of(folder);
             }
-            browser.accept(manual.get().toUri() + place);
+            browser.accept(manual.get().toUri() + section);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -59,8 +59,8 @@ final class WindowChoosers implements Choosers {
                                 "*.scenario",
                                 "*.java",
                                 "*.jar",
-                                "*" + TraceFiles.STORED));
-        return remember(chooser.showOpenDialog(owner));
+                                "*" + TraceFiles.ITF_EXTENSION));
+        return rememberFolder(chooser.showOpenDialog(owner));
     }
 
     @Override
@@ -95,7 +95,7 @@ final class WindowChoosers implements Choosers {
     public Optional<Path> saveAs(String suggestion) {
         var chooser = fileChooser("Save a copy");
         chooser.setInitialFileName(suggestion);
-        return remember(chooser.showSaveDialog(owner));
+        return rememberFolder(chooser.showSaveDialog(owner));
     }
 
     /// A dialog for folders could only open one that is there.
@@ -108,66 +108,66 @@ final class WindowChoosers implements Choosers {
                 .ifPresent(chooser::setInitialDirectory);
         chooser.setInitialFileName(
                 String.valueOf(DefaultFolders.unused(parent, suggestion).getFileName()));
-        return remember(chooser.showSaveDialog(owner));
+        return rememberFolder(chooser.showSaveDialog(owner));
     }
 
     @Override
     public Optional<Path> scenario() {
-        return remember(scenarioChooser("Open a scenario").showOpenDialog(owner));
+        return rememberFolder(scenarioChooser("Open a scenario").showOpenDialog(owner));
     }
 
     @Override
     public Optional<Path> saveScenario(String suggestion) {
         var chooser = scenarioChooser("Save the path as a scenario");
         chooser.setInitialFileName(suggestion);
-        return remember(chooser.showSaveDialog(owner));
+        return rememberFolder(chooser.showSaveDialog(owner));
     }
 
     @Override
     public Optional<Path> saveTrace(String suggestion) {
-        var chooser = saving("Save the trace", suggestion, FileFormats.EXECUTION);
+        var chooser = saveChooser("Save the trace", suggestion, FileFormats.EXECUTION);
         chooser.getExtensionFilters()
-                .add(filter("Replayable ITF trace", TraceFiles.STORED.substring(1)));
-        return chosen(
+                .add(filter("Replayable ITF trace", TraceFiles.ITF_EXTENSION.substring(1)));
+        return showSaveDialog(
                 chooser,
                 file ->
-                        TraceFiles.isStored(file.toString())
+                        TraceFiles.isItfFile(file.toString())
                                 || FileFormats.EXECUTION.of(file).isPresent());
     }
 
     @Override
     public Optional<Path> saveDrawing(String suggestion, FileFormats<?> formats) {
-        return chosen(
-                saving("Save the drawing", suggestion, formats),
+        return showSaveDialog(
+                saveChooser("Save the drawing", suggestion, formats),
                 file -> formats.of(file).isPresent());
     }
 
-    private FileChooser saving(String title, String suggestion, FileFormats<?> formats) {
+    private FileChooser saveChooser(String title, String suggestion, FileFormats<?> formats) {
         var chooser = fileChooser(title);
         chooser.setInitialFileName(suggestion);
-        for (var kind : formats.all()) {
-            chooser.getExtensionFilters().add(filter(kind.title(), kind.endings().getFirst()));
+        for (var format : formats.all()) {
+            chooser.getExtensionFilters().add(filter(format.title(), format.endings().getFirst()));
         }
         return chooser;
     }
 
     /// Not every platform adds the ending of the chosen kind by itself.
     ///
-    /// @param isNamed true of a file whose name says its kind
-    private Optional<Path> chosen(FileChooser chooser, Predicate<Path> isNamed) {
-        return remember(chooser.showSaveDialog(owner))
+    /// @param hasKnownExtension true of a file whose name says its kind
+    private Optional<Path> showSaveDialog(FileChooser chooser, Predicate<Path> hasKnownExtension) {
+        return rememberFolder(chooser.showSaveDialog(owner))
                 .map(file -> {
-                    var kind = chooser.getSelectedExtensionFilter();
-                    return isNamed.test(file) || kind == null
+                    var format = chooser.getSelectedExtensionFilter();
+                    return hasKnownExtension.test(file) || format == null
                             ? file
                             : file.resolveSibling(
                                     file.getFileName()
-                                            + kind.getExtensions().getFirst().substring(1));
+                                            + format.getExtensions().getFirst().substring(1));
                 });
     }
 
-    private static FileChooser.ExtensionFilter filter(String title, String ending) {
-        return new FileChooser.ExtensionFilter(title + " (*." + ending + ")", "*." + ending);
+    private static FileChooser.ExtensionFilter filter(String title, String extension) {
+        return new FileChooser.ExtensionFilter(title + " (*." + extension + ")", "*." + extension);
     }
 
     private FileChooser scenarioChooser(String title) {
@@ -184,7 +184,7 @@ final class WindowChoosers implements Choosers {
         return chooser;
     }
 
-    private Optional<Path> remember(@Nullable File chosen) {
+    private Optional<Path> rememberFolder(@Nullable File chosen) {
         if (chosen == null) {
             return Optional.empty();
         }

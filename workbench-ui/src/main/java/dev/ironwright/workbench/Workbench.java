@@ -55,9 +55,9 @@ import java.util.function.Supplier;
 /// The root view of the main window: toolbar, protocol library, status banner and pages.
 public final class Workbench implements ViewCommands.Panes {
 
-    private static final double LIBRARY = 260;
-    private static final double WIDE = 1600;
-    private static final Duration LOOK_EVERY = Duration.seconds(1);
+    private static final double LIBRARY_WIDTH = 260;
+    private static final double MIN_WIDTH_FOR_LIBRARY = 1600;
+    private static final Duration POLL_INTERVAL = Duration.seconds(1);
 
     private final WorkbenchViewModel model;
     private final Commands commands;
@@ -68,10 +68,10 @@ public final class Workbench implements ViewCommands.Panes {
     private final SplitPane columns = new SplitPane();
     private final BorderPane content = new BorderPane();
     private final StackPane root = new StackPane();
-    private final ScaledPane whole;
+    private final ScaledPane scaledRoot;
     private final BooleanProperty presenting;
     private final TextSelection selection = new TextSelection();
-    private boolean aside;
+    private boolean libraryAutoHidden;
 
     public Workbench(WorkbenchViewModel model, Choosers choosers, Appearance appearance) {
         this.model = model;
@@ -82,14 +82,14 @@ public final class Workbench implements ViewCommands.Panes {
                         Commands.Runs.of(model, choosers),
                         ModelCommands.of(model, choosers),
                         Commands.Pages.of(model),
-                        Commands.Moves.of(model),
+                        Commands.Navigation.of(model),
                         ViewCommands.of(this, appearance));
         menus = new MainMenu(commands);
         source =
                 new SourceView(
                         model.source(),
                         commands.files().saveCopy()::run,
-                        () -> model.saving().mine(choosers));
+                        () -> model.saveActions().saveEditorVersion(choosers));
         library =
                 new LibraryView(
                         model.library(),
@@ -99,29 +99,29 @@ public final class Workbench implements ViewCommands.Panes {
                         commands.files().openFolder().iconButton());
         library.setMinWidth(180);
         trace = Suppliers.memoize(() -> tracePage(appearance, choosers));
-        columns.getItems().setAll(library, middle(appearance, choosers));
+        columns.getItems().setAll(library, centerPane(appearance, choosers));
         columns.getStyleClass().add("columns");
-        Panes.startWidth(columns, library, LIBRARY);
+        Panes.setFirstItemWidth(columns, library, LIBRARY_WIDTH);
         root.getStyleClass().add("workbench");
         var bar = new Toolbar(model, commands, menus, appearance);
         content.setTop(bar);
-        presenting.subscribe(now -> Panes.show(bar, !now));
+        presenting.subscribe(value -> Panes.show(bar, !value));
         var notices = new NoticesView(model.notices());
         StackPane.setAlignment(notices, Pos.BOTTOM_CENTER);
         content.setCenter(new StackPane(columns, notices));
         root.getChildren()
                 .setAll(content, new QuestionsView(model.questions(), content), selection);
-        whole = new ScaledPane(root, appearance.scaleProperty(), appearance::scale);
-        appearance.style(whole);
+        scaledRoot = new ScaledPane(root, appearance.scaleProperty(), appearance::scale);
+        appearance.style(scaledRoot);
         model.library().load();
     }
 
-    private Consumer<Exported<?>> saver(Choosers choosers) {
-        return drawn -> model.drawings().save(drawn, choosers);
+    private Consumer<Exported<?>> drawingSaver(Choosers choosers) {
+        return drawing -> model.drawings().save(drawing, choosers);
     }
 
     public Parent root() {
-        return whole;
+        return scaledRoot;
     }
 
     /// Installs shortcuts, file dropping and polling for external changes.
@@ -132,33 +132,33 @@ public final class Workbench implements ViewCommands.Panes {
         scene.windowProperty()
                 .subscribe(window -> {
                     if (window != null) {
-                        Popups.scale(window, whole.factorProperty());
+                        Popups.scale(window, scaledRoot.factorProperty());
                     }
                 });
-        var watch = new Timeline(new KeyFrame(LOOK_EVERY, _ -> model.saving().watch()));
-        watch.setCycleCount(Animation.INDEFINITE);
+        var poller = new Timeline(new KeyFrame(POLL_INTERVAL, _ -> model.saveActions().poll()));
+        poller.setCycleCount(Animation.INDEFINITE);
         scene.windowProperty()
                 .flatMap(Window::showingProperty)
                 .orElse(false)
                 .subscribe(shown -> {
                     if (shown) {
-                        model.saving().offerLost();
-                        watch.play();
+                        model.saveActions().offerRecovery();
+                        poller.play();
                     } else {
-                        watch.stop();
+                        poller.stop();
                     }
                 });
     }
 
     /// Asks before the window closes while something would be lost by it.
     ///
-    /// @param closing done just before it closes
-    public void guard(Stage stage, Runnable closing) {
+    /// @param beforeClose done just before it closes
+    public void confirmOnClose(Stage stage, Runnable beforeClose) {
         stage.setOnCloseRequest(event -> {
             event.consume();
-            model.saving()
+            model.saveActions()
                     .close(() -> {
-                        closing.run();
+                        beforeClose.run();
                         stage.close();
                     });
         });
@@ -166,13 +166,13 @@ public final class Workbench implements ViewCommands.Panes {
 
     @Override
     public void closeWindow() {
-        var window = whole.getScene().getWindow();
+        var window = scaledRoot.getScene().getWindow();
         window.fireEvent(new WindowEvent(window, WindowEvent.WINDOW_CLOSE_REQUEST));
     }
 
     @Override
     public void toggleFullScreen() {
-        if (whole.getScene().getWindow() instanceof Stage stage) {
+        if (scaledRoot.getScene().getWindow() instanceof Stage stage) {
             stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH); // Esc stops a search
             stage.setFullScreenExitHint("Press F11 to exit full screen");
             stage.setFullScreen(!stage.isFullScreen());
@@ -225,17 +225,17 @@ public final class Workbench implements ViewCommands.Panes {
     }
 
     /// Hides the library in narrow windows on pages that need the full width.
-    private void makeRoom(Page page) {
+    private void autoHideLibrary(Page page) {
         var shown = columns.getItems().contains(library);
         if ((page == Page.TRACE
                         || page == Page.EXPLORE
                         || page == Page.CLAIMS
                         || page == Page.CLUSTER)
                 && shown
-                && columns.getWidth() < WIDE) {
-            aside = true;
+                && columns.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
+            libraryAutoHidden = true;
             toggleLibrary();
-        } else if ((page == Page.START || page == Page.MODEL) && aside && !shown) {
+        } else if ((page == Page.START || page == Page.MODEL) && libraryAutoHidden && !shown) {
             toggleLibrary();
         }
     }
@@ -245,13 +245,13 @@ public final class Workbench implements ViewCommands.Panes {
         if (columns.getItems().contains(library)) {
             columns.getItems().remove(library);
         } else {
-            aside = false;
+            libraryAutoHidden = false;
             columns.getItems().addFirst(library);
-            Panes.startWidth(columns, library, LIBRARY);
+            Panes.setFirstItemWidth(columns, library, LIBRARY_WIDTH);
         }
     }
 
-    private Node middle(Appearance appearance, Choosers choosers) {
+    private Node centerPane(Appearance appearance, Choosers choosers) {
         var explore = Suppliers.memoize(() -> explorePage(appearance, choosers));
         var search = Suppliers.memoize(() -> searchPage(appearance, choosers));
         var claims = Suppliers.memoize(this::claimsPage);
@@ -260,10 +260,10 @@ public final class Workbench implements ViewCommands.Panes {
         var editor = modelPage();
         var pages = new StackPane();
         model.pageProperty()
-                .subscribe(now -> {
+                .subscribe(value -> {
                     show(
                             pages,
-                            switch (now) {
+                            switch (value) {
                                 case START -> start;
                                 case MODEL -> editor;
                                 case SEARCH -> search.get();
@@ -272,11 +272,11 @@ public final class Workbench implements ViewCommands.Panes {
                                 case CLAIMS -> claims.get();
                                 case CLUSTER -> cluster.get();
                             });
-                    makeRoom(now);
-                    switch (now) {
+                    autoHideLibrary(value);
+                    switch (value) {
                         case TRACE -> trace.get().focus();
                         case EXPLORE -> {
-                            model.manualExploration().beginUnlessBegun();
+                            model.manualExploration().beginIfNeeded();
                             explore.get().focus();
                         }
                         case CLAIMS -> claims.get().focus();
@@ -290,15 +290,16 @@ public final class Workbench implements ViewCommands.Panes {
         Runnable update =
                 () -> {
                     var page = model.pageProperty().get();
-                    var own = page == Page.START || page == Page.EXPLORE || page == Page.CLUSTER;
-                    Panes.show(banner, !own && !presenting.get());
+                    var hasOwnStatus =
+                            page == Page.START || page == Page.EXPLORE || page == Page.CLUSTER;
+                    Panes.show(banner, !hasOwnStatus && !presenting.get());
                 };
         model.pageProperty().subscribe(update);
         presenting.subscribe(update);
         update.run();
-        var middle = new VBox(banner, pages);
-        middle.getStyleClass().add("middle");
-        return middle;
+        var centerPane = new VBox(banner, pages);
+        centerPane.getStyleClass().add("middle");
+        return centerPane;
     }
 
     /// Adds pages on first use, to speed up startup.
@@ -313,14 +314,14 @@ public final class Workbench implements ViewCommands.Panes {
 
     private StartPage startPage() {
         var files = commands.files();
-        var create = files.begin().button();
+        var create = files.newProtocol().button();
         create.setId("start-new");
         var open = files.open().button();
         open.setId("start-open");
         var manual = commands.modelCommands().manual().button();
         return new StartPage(
                 List.of(create, open, files.openFolder().button(), manual),
-                spec -> model.saving().leave(() -> exploreExample(spec)),
+                spec -> model.saveActions().confirmDiscardingEdits(() -> exploreExample(spec)),
                 model::open);
     }
 
@@ -329,7 +330,7 @@ public final class Workbench implements ViewCommands.Panes {
         model.show(spec);
         model.pageProperty().set(Page.EXPLORE);
         if (columns.getItems().contains(library)) {
-            aside = true;
+            libraryAutoHidden = true;
             toggleLibrary();
         }
     }
@@ -339,11 +340,11 @@ public final class Workbench implements ViewCommands.Panes {
                 model.trace(),
                 appearance.palette(),
                 commands.files().compareStored(),
-                DiagramViews.of(model.diagrams(), appearance.palette(), saver(choosers)),
-                SearchTabs.steps(model, commands),
+                DiagramViews.of(model.diagrams(), appearance.palette(), drawingSaver(choosers)),
+                SearchTabs.atomicStepsTab(model, commands),
                 commands.files().saveTrace(),
-                commands.moves().exploreOn(),
-                commands.moves().searchOn(),
+                commands.navigation().exploreFromHere(),
+                commands.navigation().searchFromHere(),
                 commands.views().present());
     }
 
@@ -354,21 +355,21 @@ public final class Workbench implements ViewCommands.Panes {
                 choosers,
                 model.library().protocolsProperty(),
                 new ExploreContext(
-                        model.manualExploration().isOld(),
+                        model.manualExploration().isOutdated(),
                         model.manualExploration()::begin,
                         model.manualExploration()::replay,
-                        commands.moves().searchOn(),
+                        commands.navigation().searchFromHere(),
                         DiagramViews.of(
                                 model.explore().diagrams(),
                                 appearance.palette(),
-                                saver(choosers))));
+                                drawingSaver(choosers))));
     }
 
     private SearchView searchPage(Appearance appearance, Choosers choosers) {
-        var tabs = SearchTabs.of(model, commands, source, saver(choosers));
+        var tabs = SearchTabs.of(model, commands, source, drawingSaver(choosers));
         var page = new SearchView(model.run(), appearance.palette(), tabs);
-        model.samples()
-                .mutants()
+        model.analyses()
+                .mutation()
                 .working()
                 .subscribe(working -> {
                     if (working) {
@@ -382,21 +383,22 @@ public final class Workbench implements ViewCommands.Panes {
         var induction =
                 new InductionView(
                         model.claims().induction(),
-                        model.claiming()::decideInduction,
+                        model.claimActions()::checkInduction,
                         model::openTrace);
-        var claiming = model.claiming();
+        var claimActions = model.claimActions();
         var lemmas =
                 new InferenceView(
                         model.claims().inference(),
-                        claiming::inferLemmas,
-                        claiming::insertLemmas,
-                        claiming.editable(),
+                        claimActions::inferLemmas,
+                        claimActions::insertLemmas,
+                        claimActions.editable(),
                         model::openTrace);
-        var one = commands.runs().checkOne().button();
-        one.setId("check-claim");
-        var all = commands.runs().checkAll().button();
-        all.setId("check-claims");
-        return new ClaimsPage(model.claims(), model::openTrace, induction, lemmas, one, all);
+        var checkOne = commands.runs().checkOne().button();
+        checkOne.setId("check-claim");
+        var checkAll = commands.runs().checkAll().button();
+        checkAll.setId("check-claims");
+        return new ClaimsPage(
+                model.claims(), model::openTrace, induction, lemmas, checkOne, checkAll);
     }
 
     private ClusterView clusterPage(Appearance appearance) {
@@ -405,23 +407,23 @@ public final class Workbench implements ViewCommands.Panes {
         start.getStyleClass().add(Styles.ACCENT);
         var follow = commands.runs().followLogs().button();
         follow.setId("follow-logs");
-        var end = commands.runs().endCluster().button();
-        end.setId("end-cluster");
+        var stop = commands.runs().stopCluster().button();
+        stop.setId("end-cluster");
         return new ClusterView(
                 model.cluster(),
                 appearance.palette(),
-                commands.moves().exploreOn(),
+                commands.navigation().exploreFromHere(),
                 model::openTrace,
                 start,
                 follow,
-                end);
+                stop);
     }
 
     private SplitPane modelPage() {
-        var form = new BoundsView(model.form(), model.hindrance(), runButton());
+        var form = new BoundsView(model.form(), model.disabledReason(), runButton());
         form.setMinWidth(270);
         var page = new SplitPane(source, form);
-        Panes.endWidth(page, form, 310);
+        Panes.setLastItemWidth(page, form, 310);
         return page;
     }
 

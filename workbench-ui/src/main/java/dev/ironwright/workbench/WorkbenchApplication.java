@@ -36,7 +36,7 @@ import java.util.concurrent.Executors;
 public final class WorkbenchApplication extends Application {
 
     /// A system property that makes the window exit once drawn, for JVM training runs.
-    private static final String CLOSES = "ironwright.closes";
+    private static final String EXIT_AFTER_DRAWING = "ironwright.closes";
 
     private static final String THEME = "theme";
     private static final String SCALE = "scale";
@@ -53,7 +53,7 @@ public final class WorkbenchApplication extends Application {
     @Override
     public void start(Stage stage) {
         Thread.setDefaultUncaughtExceptionHandler(
-                (_, thrown) -> Platform.runLater(() -> notices.fault(thrown)));
+                (_, thrown) -> Platform.runLater(() -> notices.reportError(thrown)));
         Fonts.load();
         var settings = settings();
         var appearance = new Appearance(Theme.of(settings.get(THEME).orElse("")));
@@ -62,26 +62,27 @@ public final class WorkbenchApplication extends Application {
         appearance
                 .scaleProperty()
                 .subscribe(now -> settings.put(SCALE, String.valueOf(now.doubleValue())));
-        var threads = new Threads(pool, Platform::runLater, notices::fault);
+        var threads = new Threads(pool, Platform::runLater, notices::reportError);
         var model = new WorkbenchViewModel(Services.real(classPath()), settings, threads, notices);
         var choosers = new WindowChoosers(stage, getHostServices()::showDocument);
         var workbench = new Workbench(model, choosers, appearance);
         var scene = new Scene(workbench.root());
         workbench.install(scene);
         stage.setScene(scene);
-        title(stage, model);
+        bindTitle(stage, model);
         new WindowBounds(settings).restore(stage);
-        workbench.guard(
+        workbench.confirmOnClose(
                 stage,
                 () -> {
-                    new WindowBounds(settings).remember(stage);
+                    new WindowBounds(settings).save(stage);
                     model.run().stop();
                     model.cluster().close();
                 });
         stage.show();
         var root = workbench.root();
         // Defer the remaining work until after the first frame.
-        Panes.afterLayout(root, () -> Panes.afterLayout(root, () -> drawn(stage, model, settings)));
+        Panes.afterLayout(
+                root, () -> Panes.afterLayout(root, () -> afterFirstFrame(stage, model, settings)));
     }
 
     private List<Path> classPath() {
@@ -96,51 +97,51 @@ public final class WorkbenchApplication extends Application {
                 .toList();
     }
 
-    private void drawn(Stage stage, WorkbenchViewModel model, Settings settings) {
+    private void afterFirstFrame(Stage stage, WorkbenchViewModel model, Settings settings) {
         var now = Instant.now();
         stage.getIcons().setAll(AppIcon.images());
-        if (Boolean.getBoolean(CLOSES)) {
-            closeOnceListed(stage.getScene().getRoot(), model, now);
+        if (Boolean.getBoolean(EXIT_AFTER_DRAWING)) {
+            exitWhenLibraryIsLoaded(stage.getScene().getRoot(), model, now);
         } else {
             open(model, settings);
         }
     }
 
     /// Says how long it took until the window was drawn with its library.
-    private static void closeOnceListed(Node root, WorkbenchViewModel model, Instant now) {
+    private static void exitWhenLibraryIsLoaded(Node root, WorkbenchViewModel model, Instant now) {
         if (model.library().loadingProperty().get()) {
-            Panes.afterLayout(root, () -> closeOnceListed(root, model, Instant.now()));
+            Panes.afterLayout(root, () -> exitWhenLibraryIsLoaded(root, model, Instant.now()));
             return;
         }
         ProcessHandle.current()
                 .info()
                 .startInstant()
-                .map(begun -> Duration.between(begun, now).toMillis())
+                .map(startTime -> Duration.between(startTime, now).toMillis())
                 .ifPresent(millis -> System.err.println("Drawn after " + millis + " ms."));
         Platform.exit();
     }
 
     private void open(WorkbenchViewModel model, Settings settings) {
-        var named = getParameters().getUnnamed();
+        var arguments = getParameters().getUnnamed();
         if (getParameters().getNamed().containsKey(HUNT)) {
-            model.explore().huntingProperty().set(true);
-            onceReady(model.source().stateProperty(), () -> model.hunt(true));
+            model.explore().bugHuntProperty().set(true);
+            onceReady(model.source().stateProperty(), () -> model.setBugHunt(true));
         }
-        if (named.size() > 1) {
-            var logs = Path.of(named.get(1)).toAbsolutePath();
-            onceReady(model.source().stateProperty(), () -> model.starting().followLogs(logs));
+        if (arguments.size() > 1) {
+            var logs = Path.of(arguments.get(1)).toAbsolutePath();
+            onceReady(model.source().stateProperty(), () -> model.runActions().followLogs(logs));
         }
         var last = new LastSession(settings);
-        if (named.isEmpty()) {
+        if (arguments.isEmpty()) {
             last.reopen(model);
         } else {
-            model.open(LastSession.absolute(named.getFirst()));
+            model.open(LastSession.absolute(arguments.getFirst()));
         }
-        last.remember(model);
+        last.persistChanges(model);
     }
 
     /// Waits for a model that is being opened; one that does not compile ends the waiting at the next.
-    static void onceReady(ObservableValue<ModelState> state, Runnable then) {
+    static void onceReady(ObservableValue<ModelState> state, Runnable callback) {
         state.addListener(
                 new ChangeListener<>() {
                     @Override
@@ -150,7 +151,7 @@ public final class WorkbenchApplication extends Application {
                             ModelState now) {
                         if (now.ready().isPresent()) {
                             state.removeListener(this);
-                            Platform.runLater(then);
+                            Platform.runLater(callback);
                         }
                     }
                 });
@@ -163,14 +164,14 @@ public final class WorkbenchApplication extends Application {
 
     private Settings settings() {
         var file =
-                FileSettings.usualPlace(
+                FileSettings.defaultLocation(
                         System.getenv(),
                         Path.of(System.getProperty("user.home", ".")),
                         System.getProperty("os.name", ""));
-        return new FileSettings(file, notices::tell);
+        return new FileSettings(file, notices::inform);
     }
 
-    private static void title(Stage stage, WorkbenchViewModel model) {
+    private static void bindTitle(Stage stage, WorkbenchViewModel model) {
         var name = model.title();
         Runnable update =
                 () ->

@@ -17,46 +17,49 @@ import java.util.Optional;
 record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
 
     BannerView view() {
-        var words =
+        var bannerModel =
                 new BannerViewModel(
-                        model.run(), model.title(), model.hindrance(), model.situation());
+                        model.run(), model.title(), model.disabledReason(), model.pageBanner());
         var trace = Buttons.link("Show the trace", () -> model.pageProperty().set(Page.TRACE));
-        var place = Buttons.link("Show in the source", this::showMistake);
+        var sourceLink = Buttons.link("Show in the source", this::showErrorInSource);
         Runnable update =
                 () -> {
-                    var showing = model.trace().showingProperty().get();
-                    var elsewhere = model.pageProperty().get() != Page.TRACE;
-                    Panes.show(trace, showing.isPresent() && elsewhere);
-                    trace.setText(offer(showing));
+                    var showing = model.trace().displayedTraceProperty().get();
+                    var onOtherPage = model.pageProperty().get() != Page.TRACE;
+                    Panes.show(trace, showing.isPresent() && onOtherPage);
+                    trace.setText(traceLinkText(showing));
                 };
-        model.trace().showingProperty().subscribe(update);
+        model.trace().displayedTraceProperty().subscribe(update);
         model.pageProperty().subscribe(update);
         update.run();
-        model.run().stateProperty().subscribe(state -> Panes.show(place, mistaken(state)));
-        return new BannerView(words, place, trace);
+        model.run()
+                .stateProperty()
+                .subscribe(state -> Panes.show(sourceLink, hasModelError(state)));
+        return new BannerView(bannerModel, sourceLink, trace);
     }
 
-    private static String offer(Optional<DisplayedTrace> showing) {
+    private static String traceLinkText(Optional<DisplayedTrace> showing) {
         return switch (showing.map(DisplayedTrace::ending).orElse(DisplayedTrace.Ending.VIOLATED)) {
             case REACHED -> "Show the goal traces";
-            case FARTHEST -> "Show the closest trace";
-            case VIOLATED, UNINDUCTIVE, NEVER, DEADLOCKED, MISTAKEN -> "Show the trace";
+            case CLOSEST_TO_GOAL -> "Show the closest trace";
+            case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, MODEL_ERROR ->
+                    "Show the trace";
         };
     }
 
-    private static boolean mistaken(RunState state) {
+    private static boolean hasModelError(RunState state) {
         return state instanceof RunState.Finished(_, Report report, _)
                 && report.verdict() instanceof Verdict.Failed;
     }
 
-    private void showMistake() {
+    private void showErrorInSource() {
         if (model.run().stateProperty().get()
                         instanceof RunState.Finished(var subject, var report, _)
-                && report.verdict() instanceof Verdict.Failed(var mistake, _)) {
+                && report.verdict() instanceof Verdict.Failed(var error, _)) {
             model.pageProperty().set(Page.MODEL);
             subject.model()
                     .sources()
-                    .locate(mistake.site())
+                    .locate(error.site())
                     .ifPresent(span -> source.jump(span.file().name(), span.firstLine(), 1));
         }
     }

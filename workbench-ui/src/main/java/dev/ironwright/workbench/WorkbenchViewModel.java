@@ -67,34 +67,37 @@ public final class WorkbenchViewModel {
     private final NoticesViewModel notices;
     private final ObjectProperty<Page> page = new SimpleObjectProperty<>(Page.START);
     private final StringBinding title;
-    private final StringBinding hindrance;
+    private final StringBinding disabledReason;
     private final ManualExploration manualExploration;
     private final QuestionsViewModel questions = new QuestionsViewModel();
     private final Readiness readiness;
-    private final SaveActions saving;
+    private final SaveActions saveActions;
     private final TraceFiles traceFiles;
     private final DrawingFiles drawings;
-    private final ClaimActions claiming;
-    private final Analyses samples;
-    private final RunActions runs;
-    private final ObjectBinding<Optional<Banner>> situation;
+    private final ClaimActions claimActions;
+    private final Analyses analyses;
+    private final RunActions runActions;
+    private final ObjectBinding<Optional<Banner>> pageBanner;
 
     public WorkbenchViewModel(
             Services services, Settings settings, Threads threads, NoticesViewModel notices) {
         this.notices = notices;
-        library = new LibraryViewModel(services.shelf(), settings, threads);
+        library = new LibraryViewModel(services.catalog(), settings, threads);
         source = new SourceViewModel(services.opener(), threads);
         run = new RunViewModel(services.check(), threads);
-        trace = new TraceViewModel(services.whyNot(), services.coder(), threads);
+        trace = new TraceViewModel(services.disabledActions(), services.codeGenerator(), threads);
         diagrams = new ExecutionDiagrams(threads);
-        new DiagramSource(diagrams).search(run);
-        new DiagramSource(diagrams).walk(trace);
+        new DiagramSource(diagrams).bindToSearch(run);
+        new DiagramSource(diagrams).bindToTrace(trace);
         var outputs = new Outputs(threads, questions);
         explore = new ExploreViewModel(services, threads, outputs);
-        new DiagramSource(explore.diagrams()).search(run);
-        saving =
+        new DiagramSource(explore.diagrams()).bindToSearch(run);
+        saveActions =
                 new SaveActions(
-                        this, source, outputs, Recovery.beside(settings.folder(), source, threads));
+                        this,
+                        source,
+                        outputs,
+                        Recovery.inSettingsFolder(settings.folder(), source, threads));
         drawings = new DrawingFiles(outputs, notices, threads);
         traceFiles = new TraceFiles(this, services.opener(), outputs, threads);
         claims = new ClaimsPageViewModel(services, threads);
@@ -105,33 +108,38 @@ public final class WorkbenchViewModel {
                         source.specProperty());
         form = new FormViewModel(source.specProperty());
         readiness = new Readiness(source, form, run, explore);
-        hindrance =
+        disabledReason =
                 Bindings.createStringBinding(
                         readiness::whyNotRun,
                         source.stateProperty(),
                         source.dirtyProperty(),
-                        source.clashingProperty(),
+                        source.conflictingFileProperty(),
                         form.problem(),
-                        explore.huntingProperty(),
+                        explore.bugHuntProperty(),
                         run.stateProperty());
         manualExploration =
                 new ManualExploration(
                         this,
                         new ExplorationUpdate(explore, services.explore(), threads),
-                        this::with);
-        samples = new Analyses(threads);
-        runs = new RunActions(this, samples, this::with);
-        situation = new PageBanner(page, run, trace, claims, title).words();
-        claiming =
+                        this::instantiate);
+        analyses = new Analyses(threads);
+        runActions = new RunActions(this, analyses, this::instantiate);
+        pageBanner = new PageBanner(page, run, trace, claims, title).banner();
+        claimActions =
                 new ClaimActions(
-                        claims, source, form, explore.huntingProperty(), this::unready, this::with);
-        source.stateProperty().subscribe(this::settled);
-        source.dirtyProperty().subscribe(this::edited);
-        run.stateProperty().subscribe(this::ran);
+                        claims,
+                        source,
+                        form,
+                        explore.bugHuntProperty(),
+                        this::whyNotReady,
+                        this::instantiate);
+        source.stateProperty().subscribe(this::onModelStateChanged);
+        source.dirtyProperty().subscribe(this::onDirtyChanged);
+        run.stateProperty().subscribe(this::onRunStateChanged);
         form.command()
-                .subscribe(now -> {
-                    run.wouldRun(source.specProperty().get(), now);
-                    claims.outdate();
+                .subscribe(command -> {
+                    run.commandChanged(source.specProperty().get(), command);
+                    claims.markOutdated();
                 });
     }
 
@@ -171,13 +179,13 @@ public final class WorkbenchViewModel {
         return cluster;
     }
 
-    public ClaimActions claiming() {
-        return claiming;
+    public ClaimActions claimActions() {
+        return claimActions;
     }
 
     /// Shows this trace and nothing else.
     public void openTrace(DisplayedTrace displayed) {
-        trace.offer(List.of(displayed));
+        trace.showTraces(List.of(displayed));
         page.set(Page.TRACE);
     }
 
@@ -196,25 +204,25 @@ public final class WorkbenchViewModel {
     }
 
     /// Why Run is disabled, or an empty string.
-    public StringBinding hindrance() {
-        return hindrance;
+    public StringBinding disabledReason() {
+        return disabledReason;
     }
 
     /// A page-specific banner that overrides the last search's verdict.
-    public ObjectBinding<Optional<Banner>> situation() {
-        return situation;
+    public ObjectBinding<Optional<Banner>> pageBanner() {
+        return pageBanner;
     }
 
     public BooleanBinding runnable() {
-        return hindrance.isEmpty();
+        return disabledReason.isEmpty();
     }
 
     public QuestionsViewModel questions() {
         return questions;
     }
 
-    public SaveActions saving() {
-        return saving;
+    public SaveActions saveActions() {
+        return saveActions;
     }
 
     public TraceFiles traceFiles() {
@@ -228,8 +236,8 @@ public final class WorkbenchViewModel {
     /// Opens a built-in protocol, a variant, a file, a folder, a jar, a stored trace or a scenario,
     /// after prompting about unsaved edits.
     public void open(String spec) {
-        saving.leave(() -> {
-            if (TraceFiles.isStored(spec)) {
+        saveActions.confirmDiscardingEdits(() -> {
+            if (TraceFiles.isItfFile(spec)) {
                 traceFiles.open(Path.of(spec));
             } else if (spec.endsWith(".scenario")) {
                 manualExploration.openScenario(Path.of(spec));
@@ -241,26 +249,26 @@ public final class WorkbenchViewModel {
 
     /// Opens a model without prompting about unsaved edits.
     void show(String spec) {
-        prepare(spec);
+        resetForModel(spec);
         source.open(spec);
     }
 
-    void recover(Unsaved lost, Runnable then) {
-        prepare(lost.spec());
-        source.recover(lost, then);
+    void recover(Unsaved edits, Runnable callback) {
+        resetForModel(edits.spec());
+        source.recover(edits, callback);
     }
 
-    private void prepare(String spec) {
+    private void resetForModel(String spec) {
         if (library.isFile(spec)) {
-            library.remember(spec);
+            library.addRecent(spec);
         }
         if (!source.specProperty().get().isEmpty()) {
-            notices.dismissFaults();
+            notices.dismissErrors();
         }
-        form.anotherModel();
+        form.prepareForAnotherModel();
         claims.clear();
-        samples.clear();
-        run.forget();
+        analyses.clear();
+        run.clearResult();
         if (!run.running().get()) {
             trace.clear();
         }
@@ -269,21 +277,21 @@ public final class WorkbenchViewModel {
 
     /// Saves what was changed, compiles it, and explores it.
     public void start() {
-        runs.run();
+        runActions.run();
     }
 
-    public RunActions starting() {
-        return runs;
+    public RunActions runActions() {
+        return runActions;
     }
 
-    public Analyses samples() {
-        return samples;
+    public Analyses analyses() {
+        return analyses;
     }
 
     /// Starts or ends a manual bug hunt, during which searches are disabled.
-    public void hunt(boolean on) {
-        explore.huntingProperty().set(on);
-        if (on) {
+    public void setBugHunt(boolean enabled) {
+        explore.bugHuntProperty().set(enabled);
+        if (enabled) {
             run.stop();
             trace.clear();
             page.set(Page.EXPLORE);
@@ -294,10 +302,10 @@ public final class WorkbenchViewModel {
         return manualExploration;
     }
 
-    /// Instantiates the model with the form's bounds and passes it to `then`.
-    private void with(Loaded model, Consumer<Subject> then) {
+    /// Instantiates the model with the form's bounds and passes it to `callback`.
+    private void instantiate(Loaded model, Consumer<Subject> callback) {
         try {
-            then.accept(
+            callback.accept(
                     new Subject(
                             source.specProperty().get(),
                             model,
@@ -306,21 +314,21 @@ public final class WorkbenchViewModel {
                             form.command().get()));
         } catch (MistakeException e) {
             page.set(Page.MODEL);
-            source.blame(model, e.mistake());
-            notices.fault(e);
+            source.markError(model, e.mistake());
+            notices.reportError(e);
         } catch (IllegalArgumentException e) {
             // The model rejected the bounds.
-            notices.tell(String.valueOf(e.getMessage()));
+            notices.inform(String.valueOf(e.getMessage()));
         }
     }
 
-    private void settled(ModelState state) {
+    private void onModelStateChanged(ModelState state) {
         switch (state) {
             case ModelState.Ready(var model) -> {
                 form.fill(model);
                 claims.show(model);
                 if (page.get() == Page.EXPLORE) {
-                    manualExploration.beginUnlessBegun();
+                    manualExploration.beginIfNeeded();
                 }
             }
             case ModelState.None _, ModelState.Broken _ -> form.emptyUnlessFilled();
@@ -328,23 +336,25 @@ public final class WorkbenchViewModel {
         }
     }
 
-    private void edited(boolean dirty) {
+    private void onDirtyChanged(boolean dirty) {
         if (dirty) {
-            run.outdate();
-            claims.outdate();
+            run.markOutdated();
+            claims.markOutdated();
         }
     }
 
-    private void ran(RunState state) {
+    private void onRunStateChanged(RunState state) {
         if (!(state instanceof RunState.Finished(var subject, var report, _))) {
             return;
         }
-        if (subject.after().isEmpty()) {
-            run.foundProperty().get().ifPresent(found -> claims.learn(subject, found));
+        if (subject.prefix().isEmpty()) {
+            run.resultProperty().get().ifPresent(found -> claims.applyResult(subject, found));
         }
-        run.foundProperty().get().ifPresent(it -> trace.offer(DisplayedTrace.of(subject, it)));
+        run.resultProperty()
+                .get()
+                .ifPresent(it -> trace.showTraces(DisplayedTrace.of(subject, it)));
         if (report.verdict() instanceof Verdict.Failed(var mistake, _)) {
-            source.blame(subject.model(), mistake);
+            source.markError(subject.model(), mistake);
         }
         var found = report.verdict().counterexample().isPresent();
         if (found && page.get() == Page.SEARCH) {
@@ -355,7 +365,7 @@ public final class WorkbenchViewModel {
         }
     }
 
-    String unready() {
-        return readiness.unready();
+    String whyNotReady() {
+        return readiness.whyNotReady();
     }
 }

@@ -24,54 +24,54 @@ class ClaimActionsTest {
     private final WorkbenchViewModel window = window();
 
     @Test
-    void oneSearchDecidesAllThatHold() {
+    void checkAllUsesOneSearchWhenEveryClaimHolds() {
         open("lock");
-        window.claiming().checkAll();
+        window.claimActions().checkAll();
         assertEquals(1, searches.size());
-        assertEquals(ClaimVerdict.NOT_ASKED, outcome("EveryHostGetsTheLock"), "it is not fair");
+        assertEquals(ClaimVerdict.NOT_CHECKED, outcome("EveryHostGetsTheLock"), "it is not fair");
         assertTrue(
-                rows().stream().filter(row -> row.finding().outcome().good()).count() == 10,
-                this::told);
-        assertEquals(Severity.GOOD, window.situation().get().orElseThrow().mood());
+                rows().stream().filter(row -> row.finding().outcome().isSuccess()).count() == 10,
+                this::verdictSummary);
+        assertEquals(Severity.GOOD, window.pageBanner().get().orElseThrow().severity());
     }
 
     @Test
-    void whatAnotherClaimCutShortIsSearchedAlone() {
+    void claimsLeftUndecidedByAViolationAreCheckedIndividually() {
         open("lock:wrong-witness");
-        window.claiming().checkAll();
+        window.claimActions().checkAll();
         assertEquals(8, searches.size(), searches::toString);
         assertTrue(searches.stream().skip(1).noneMatch(it -> it.contains("LockedWasTransferred")));
         assertEquals(ClaimVerdict.VIOLATED, outcome("LockedWasTransferred"));
         assertEquals(ClaimVerdict.HOLDS, outcome("MutualExclusion"));
         assertEquals(ClaimVerdict.REACHED, outcome("LastHostHolds"));
-        assertEquals(Severity.BAD, window.situation().get().orElseThrow().mood());
+        assertEquals(Severity.BAD, window.pageBanner().get().orElseThrow().severity());
     }
 
     @Test
-    void whatALimitCutIsNotSearchedAgain() {
+    void claimsLeftUndecidedByAStateLimitAreNotCheckedAgain() {
         open("lock");
         window.form().options().maxStatesProperty().set("2");
-        window.claiming().checkAll();
+        window.claimActions().checkAll();
         assertEquals(1, searches.size());
         assertEquals(ClaimVerdict.UNKNOWN, outcome("MutualExclusion"));
     }
 
     @Test
-    void theCommandLineNamesTheClaimThatIsCheckedAlone() {
+    void checkingOneClaimAddsItToTheCommandLine() {
         open("lock");
         window.claims().selectedProperty().set(Optional.of("MutualExclusion"));
-        window.claiming().checkSelected();
+        window.claimActions().checkSelected();
         var evidence = row("MutualExclusion").finding().evidence().orElseThrow();
         assertEquals(
                 "./ironwright check lock --property MutualExclusion --deadlock off",
                 evidence.subject().command());
-        assertEquals(ClaimVerdict.NOT_ASKED, outcome("PastIsPast"));
+        assertEquals(ClaimVerdict.NOT_CHECKED, outcome("PastIsPast"));
     }
 
     @Test
-    void aRunThatEndsEarlierDoesNotMakeOneForgetWhatIsKnown() {
+    void incompleteRunKeepsEarlierVerdictUnlessBoundsChange() {
         open("lock");
-        window.claiming().checkAll();
+        window.claimActions().checkAll();
         window.form().options().maxStatesProperty().set("2");
         window.start();
         assertEquals(ClaimVerdict.HOLDS, outcome("MutualExclusion"));
@@ -94,12 +94,12 @@ class ClaimActionsTest {
                                             .collect(Collectors.joining(" ")));
                             return real.check().check(request, control, listener);
                         },
-                        real.whyNot(),
-                        real.coder(),
+                        real.disabledActions(),
+                        real.codeGenerator(),
                         real.explore(),
                         real.cluster());
         return new WorkbenchViewModel(
-                counting, Settings.inMemory(), ManualExecutors.atOnce(), new NoticesViewModel());
+                counting, Settings.inMemory(), ManualExecutors.immediate(), new NoticesViewModel());
     }
 
     private void open(String spec) {
@@ -119,9 +119,9 @@ class ClaimActionsTest {
         return row(claim).finding().outcome();
     }
 
-    private String told() {
+    private String verdictSummary() {
         return rows().stream()
-                .map(row -> row.name() + " " + row.finding().outcome().word())
+                .map(row -> row.name() + " " + row.finding().outcome().label())
                 .toList()
                 .toString();
     }

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 class DefaultFoldersTest {
 
     @Test
-    void aSecondNewProjectGetsAnotherName(@TempDir Path parent) throws IOException {
+    void newProjectGetsNumberedNameWhenFolderExists(@TempDir Path parent) throws IOException {
         assertEquals(parent.resolve("mine"), DefaultFolders.unused(parent, "mine"));
         Files.createDirectory(parent.resolve("mine"));
         Files.createFile(parent.resolve("mine-2"));
@@ -33,14 +33,14 @@ class DefaultFoldersTest {
     }
 
     @Test
-    void aVariantsFolderNameIsValidOnWindows(@TempDir Path parent) {
+    void variantFolderNameContainsNoColon(@TempDir Path parent) {
         assertEquals(
                 parent.resolve("lock-never-stops-generated"),
                 DefaultFolders.generated(parent, "lock:never-stops"));
     }
 
     @Test
-    void projectsAreNotProposedAmongSources(@TempDir Path parent) {
+    void proposedProjectFolderIsOutsideTheSourceTree(@TempDir Path parent) {
         var sources = parent.resolve("mine/src/main/java/protocol");
         assertEquals(parent, DefaultFolders.outsideSources(sources));
         assertEquals(parent, DefaultFolders.outsideSources(parent));

@@ -31,7 +31,7 @@ class WindowBoundsTest {
         "not a number, NaN 0 1000 Infinity, 0 0 1097 577",
         "a negative size, 0 0 -5 700, 0 0 1097 577"
     })
-    void aRestoredWindowLiesWithinOneScreen(String name, String saved, String expected) {
+    void restoredWindowFitsWithinOneScreen(String name, String saved, String expected) {
         var fitted = WindowBounds.fit(bounds(saved).saved(), LAPTOP, List.of(LAPTOP, MONITOR));
         assertEquals(bounds(expected).saved().orElseThrow(), fitted, name);
     }

@@ -27,11 +27,11 @@ class WindowCheckpointTest {
     private final NoticesViewModel notices = new NoticesViewModel();
     private final WorkbenchViewModel window =
             new WorkbenchViewModel(
-                    Services.real(), Settings.inMemory(), ManualExecutors.atOnce(), notices);
+                    Services.real(), Settings.inMemory(), ManualExecutors.immediate(), notices);
 
     @Test
-    void aSearchThatWasStoppedGoesOnWhereItLeftOff(@TempDir Path folder) {
-        keepIn(folder.resolve("kept"));
+    void stoppedSearchResumesFromItsCheckpoint(@TempDir Path folder) {
+        useCheckpointFolder(folder.resolve("kept"));
         window.form().options().maxStatesProperty().set("100");
         window.start();
         assertInstanceOf(Verdict.HoldsWithin.class, report().verdict());
@@ -43,8 +43,8 @@ class WindowCheckpointTest {
     }
 
     @Test
-    void aFolderWithAnotherSearchIsLeftAsItIs(@TempDir Path folder) {
-        keepIn(folder.resolve("kept"));
+    void checkpointOfADifferentSearchIsRejectedAndUnchanged(@TempDir Path folder) {
+        useCheckpointFolder(folder.resolve("kept"));
         window.start();
         assertEquals(288, report().census().distinct());
         window.form().options().maxStatesProperty().set("1");
@@ -57,23 +57,23 @@ class WindowCheckpointTest {
     }
 
     @Test
-    void noFileOfTheUsersIsReplacedByASearch(@TempDir Path folder) throws IOException {
+    void checkpointNeverOverwritesUnrelatedFiles(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("journal"), "Dear diary");
-        keepIn(folder);
+        useCheckpointFolder(folder);
         window.start();
         assertEquals("Dear diary", Files.readString(folder.resolve("journal")));
         assertTrue(notices.notices().toString().contains("would overwrite the unrelated file"));
     }
 
     @Test
-    void whatIsKeptIsNotReduced(@TempDir Path folder) {
-        keepIn(folder.resolve("kept"));
+    void formRejectsCheckpointWithPartialOrderReduction(@TempDir Path folder) {
+        useCheckpointFolder(folder.resolve("kept"));
         window.form().options().searching().partialOrderProperty().set(Plan.PartialOrder.ON);
         assertTrue(window.form().problem().get().startsWith("checkpoint:"));
     }
 
     @Test
-    void aMovedProjectResumesUnlessAnEditInvalidatesItsStates(@TempDir Path folder)
+    void movedProjectResumesUnlessAnEditInvalidatesItsStates(@TempDir Path folder)
             throws IOException {
         var source =
                 """
@@ -107,20 +107,20 @@ class WindowCheckpointTest {
     private RunState run(Path project, String source) throws IOException {
         var opened =
                 new WorkbenchViewModel(
-                        Services.real(), Settings.inMemory(), ManualExecutors.atOnce(), notices);
+                        Services.real(), Settings.inMemory(), ManualExecutors.immediate(), notices);
         opened.open(Files.writeString(project.resolve("Ring.java"), source).toString());
         opened.form()
                 .options()
                 .searching()
-                .folderProperty()
+                .checkpointFolderProperty()
                 .set(project.resolve("kept").toString());
         opened.start();
         return opened.run().stateProperty().get();
     }
 
-    private void keepIn(Path folder) {
+    private void useCheckpointFolder(Path folder) {
         window.open("two-phase-commit");
-        window.form().options().searching().folderProperty().set(folder.toString());
+        window.form().options().searching().checkpointFolderProperty().set(folder.toString());
     }
 
     private Report report() {

@@ -31,7 +31,7 @@ import java.util.Map;
 
 class WorkbenchViewModelTest {
 
-    private final ManualExecutors hands = new ManualExecutors();
+    private final ManualExecutors executors = new ManualExecutors();
     private final NoticesViewModel notices = new NoticesViewModel();
     private Report report = Relays.report(Relays.violated());
     private final WorkbenchViewModel window =
@@ -39,26 +39,26 @@ class WorkbenchViewModelTest {
                     new Services(
                             () -> List.of(new LibraryEntry("lock", "", List.of())),
                             Loader::load,
-                            (_, _, _) -> Relays.decided(report),
+                            (_, _, _) -> Relays.withoutLiveness(report),
                             (_, _) -> List.of(),
                             _ -> new Implementation(List.of(), Map.of()),
                             Services.real().explore(),
                             Services.real().cluster()),
                     Settings.inMemory(),
-                    hands.threads(),
+                    executors.threads(),
                     notices);
 
     @Test
-    void openingFillsTheFormAndTheCommandLine() {
+    void openingAModelFillsTheFormAndCommandLine() {
         assertFalse(window.runnable().get());
         open("lock");
-        assertTrue(window.runnable().get(), window.hindrance().get());
+        assertTrue(window.runnable().get(), window.disabledReason().get());
         bound("hosts").textProperty().set("4");
         assertEquals("./ironwright check lock --set hosts=4", window.form().command().get());
     }
 
     @Test
-    void aBrokenClaimLeadsToItsTrace() {
+    void violationSwitchesToTheTracePage() {
         open("lock");
         window.start();
         assertEquals(Page.SEARCH, window.pageProperty().get());
@@ -72,8 +72,8 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void aFaultIsDismissedWhenTheModelIsReplaced() {
-        notices.fault(new IllegalStateException("at startup"));
+    void errorNoticeIsDismissedWhenAnotherModelOpens() {
+        notices.reportError(new IllegalStateException("at startup"));
         open("lock");
         assertEquals(1, notices.notices().size());
         open("two-phase-commit");
@@ -81,7 +81,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void whatHoldsStaysOnTheSearch() {
+    void passingSearchStaysOnTheSearchPage() {
         report = Relays.report(new Verdict.Holds());
         open("lock");
         window.start();
@@ -90,7 +90,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void aResultIsOutdatedWhileTheBoundsDifferFromIts() {
+    void resultIsOutdatedWhileFormBoundsDifferFromSearchedBounds() {
         open("lock");
         window.start();
         settle();
@@ -101,7 +101,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void claimsCanBeLeftOut() {
+    void deselectedClaimsAreOmittedFromTheSearch() {
         open("lock");
         var choices = window.form().claims().choicesProperty().get();
         choices.forEach(choice -> choice.chosen().set(choice.name().equals("EpochGrows")));
@@ -115,20 +115,20 @@ class WorkbenchViewModelTest {
         assertFalse(names.contains("MutualExclusion"), names::toString);
         settle();
         choices.forEach(choice -> choice.chosen().set(false));
-        assertEquals("Select at least one claim.", window.hindrance().get());
+        assertEquals("Select at least one claim.", window.disabledReason().get());
         window.form().reset();
         assertEquals("./ironwright check lock", window.form().command().get());
     }
 
     @Test
-    void whatTheSourceSaysExplainsTheForm() {
+    void boundFieldShowsItsDocComment() {
         open("lock");
         assertTrue(
                 bound("lastEpoch").doc().startsWith("the epoch in which"), bound("lastEpoch")::doc);
     }
 
     @Test
-    void aBoundThatDoesNotFitHindersTheRun() {
+    void invalidBoundDisablesRun() {
         open("lock");
         bound("hosts").textProperty().set("none");
         assertFalse(window.runnable().get());
@@ -137,7 +137,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void runningSavesFirstAndKeepsTheBounds(@TempDir Path folder) throws IOException {
+    void runSavesEditsFirstAndKeepsEnteredBounds(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Relay.java");
         Files.writeString(file, Relays.text());
         open(file.toString());
@@ -154,44 +154,44 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void whatIsOpenIsExploredByHand() {
+    void manualExplorationFollowsTheOpenModelAndDetectsChangedBounds() {
         open("lock");
-        window.manualExploration().beginUnlessBegun();
+        window.manualExploration().beginIfNeeded();
         settle();
-        var tree = window.explore().visits().orElseThrow();
-        window.manualExploration().beginUnlessBegun();
+        var tree = window.explore().tree().orElseThrow();
+        window.manualExploration().beginIfNeeded();
         settle();
-        assertEquals(tree, window.explore().visits().orElseThrow());
-        assertFalse(window.manualExploration().isOld().get());
+        assertEquals(tree, window.explore().tree().orElseThrow());
+        assertFalse(window.manualExploration().isOutdated().get());
         bound("hosts").textProperty().set("4");
-        assertTrue(window.manualExploration().isOld().get());
+        assertTrue(window.manualExploration().isOutdated().get());
         window.manualExploration().begin();
         settle();
-        assertFalse(window.manualExploration().isOld().get());
+        assertFalse(window.manualExploration().isOutdated().get());
         assertEquals(
                 "./ironwright scenario lock --set hosts=4",
                 window.explore().scenario().commandProperty().get());
         open("two-phase-commit");
-        window.manualExploration().beginUnlessBegun();
+        window.manualExploration().beginIfNeeded();
         settle();
         assertEquals("two-phase-commit", window.explore().subject().orElseThrow().name());
     }
 
     @Test
-    void aTraceIsGoneOnFromTheSelectedStep() {
+    void exploreFromHereStartsAtTheSelectedTraceStep() {
         open("lock");
         window.start();
         settle();
         window.trace().select(2);
-        window.starting().exploreFromHere();
-        window.manualExploration().beginUnlessBegun();
+        window.runActions().exploreFromHere();
+        window.manualExploration().beginIfNeeded();
         settle();
         assertEquals(Page.EXPLORE, window.pageProperty().get());
-        assertEquals(2, window.explore().visits().orElseThrow().current().depth());
+        assertEquals(2, window.explore().tree().orElseThrow().current().depth());
     }
 
     @Test
-    void filesThatWereOpenedAreRemembered(@TempDir Path folder) throws IOException {
+    void openedFilesAppearInTheRecentList(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Relay.java");
         Files.writeString(file, Relays.text());
         open(file.toString());
@@ -210,7 +210,7 @@ class WorkbenchViewModelTest {
     }
 
     private void settle() {
-        while (hands.work() + hands.show() > 0) {}
+        while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
     }
 
     private BoundField bound(String name) {

@@ -35,7 +35,7 @@ public final class BoundField {
         this.initial = initial;
         this.doc = doc;
         this.text = new SimpleStringProperty(initial);
-        this.problem = text.map(this::problemWith);
+        this.problem = text.map(this::validate);
     }
 
     public String name() {
@@ -91,7 +91,7 @@ public final class BoundField {
     }
 
     /// True when the value is what the model itself says, and need not be written anywhere.
-    boolean isDeclared() {
+    boolean isModelDefault() {
         return text.get().strip().equals(bound.initial());
     }
 
@@ -117,12 +117,12 @@ public final class BoundField {
     }
 
     /// Adds to a number and stays in its range.
-    public void step(long by) {
-        var now = number().orElse(Long.parseLong(bound.initial().strip()));
-        text.set(String.valueOf(Math.clamp(now + by, bound.min(), bound.max())));
+    public void increment(long delta) {
+        var current = number().orElse(Long.parseLong(bound.initial().strip()));
+        text.set(String.valueOf(Math.clamp(current + delta, bound.min(), bound.max())));
     }
 
-    private String problemWith(String value) {
+    private String validate(String value) {
         if (!bound.list() && value.isBlank()) {
             return "needs a value";
         }
@@ -130,11 +130,11 @@ public final class BoundField {
             bound.parse(value);
             return "";
         } catch (IllegalArgumentException | ArithmeticException e) {
-            return inWords();
+            return describeValidValues();
         }
     }
 
-    private String inWords() {
+    private String describeValidValues() {
         return switch (kind()) {
             case CHECK -> "must be true or false";
             case CHOICE -> "must be one of " + String.join(", ", choices());

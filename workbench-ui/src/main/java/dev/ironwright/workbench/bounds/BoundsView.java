@@ -23,10 +23,10 @@ public final class BoundsView extends VBox {
 
     private final VBox fields = new VBox();
 
-    /// @param hindrance why Run can do nothing now
-    public BoundsView(FormViewModel model, ObservableValue<String> hindrance, Button run) {
+    /// @param disabledReason why Run can do nothing now
+    public BoundsView(FormViewModel model, ObservableValue<String> disabledReason, Button run) {
         getStyleClass().add("bounds");
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.SLIDERS,
                         "No bounds yet",
@@ -36,9 +36,9 @@ public final class BoundsView extends VBox {
         scroll.setFitToWidth(true);
         scroll.getStyleClass().add("form-scroll");
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        VBox.setVgrow(none, Priority.ALWAYS);
+        VBox.setVgrow(placeholder, Priority.ALWAYS);
         fields.getStyleClass().add("form-fields");
-        model.bounds().fieldsProperty().subscribe(this::fill);
+        model.bounds().fieldsProperty().subscribe(this::showFields);
         model.bounds()
                 .shownProperty()
                 .subscribe(shown -> {
@@ -46,9 +46,14 @@ public final class BoundsView extends VBox {
                         scroll.setContent(form(model));
                     }
                     Panes.show(scroll, shown);
-                    Panes.show(none, !shown);
+                    Panes.show(placeholder, !shown);
                 });
-        Panes.addWhenShown(this, head(model), scroll, none, foot(model.command(), hindrance, run));
+        Panes.addWhenShown(
+                this,
+                header(model),
+                scroll,
+                placeholder,
+                footer(model.command(), disabledReason, run));
     }
 
     private VBox form(FormViewModel model) {
@@ -61,43 +66,44 @@ public final class BoundsView extends VBox {
         return form;
     }
 
-    private static HBox head(FormViewModel model) {
+    private static HBox header(FormViewModel model) {
         var reset =
                 Buttons.icon(
                         Feather.ROTATE_CCW,
                         "Reset bounds, claims and options to their defaults",
                         model::reset);
-        var head = new HBox(Panes.heading("Bounds"), Panes.spacer(), reset);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+        var header = new HBox(Panes.heading("Bounds"), Panes.spacer(), reset);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
-    private static VBox foot(
-            ObservableValue<String> command, ObservableValue<String> hindrance, Button run) {
+    private static VBox footer(
+            ObservableValue<String> command, ObservableValue<String> disabledReason, Button run) {
         run.setMaxWidth(Double.MAX_VALUE);
         run.getStyleClass().add("run-wide");
-        var why = new Label();
-        why.setWrapText(true);
-        why.setMinHeight(USE_PREF_SIZE);
-        why.getStyleClass().add("hindrance");
-        why.textProperty().bind(hindrance);
-        hindrance.subscribe(text -> Panes.show(why, !text.isEmpty()));
-        var twin = new VBox(4, Panes.heading("Equivalent command"));
-        twin.getChildren()
+        var reasonLabel = new Label();
+        reasonLabel.setWrapText(true);
+        reasonLabel.setMinHeight(USE_PREF_SIZE);
+        reasonLabel.getStyleClass().add("hindrance");
+        reasonLabel.textProperty().bind(disabledReason);
+        disabledReason.subscribe(text -> Panes.show(reasonLabel, !text.isEmpty()));
+        var commandBox = new VBox(4, Panes.heading("Equivalent command"));
+        commandBox
+                .getChildren()
                 .add(
                         CopyField.block(
                                 command,
                                 "Runs the same check in a terminal, from the project folder."));
-        command.subscribe(text -> Panes.show(twin, !text.isEmpty()));
-        var foot = new VBox();
-        Panes.addWhenShown(foot, why, run, twin);
-        foot.getStyleClass().add("form-foot");
-        return foot;
+        command.subscribe(text -> Panes.show(commandBox, !text.isEmpty()));
+        var footer = new VBox();
+        Panes.addWhenShown(footer, reasonLabel, run, commandBox);
+        footer.getStyleClass().add("form-foot");
+        return footer;
     }
 
-    private void fill(List<BoundField> now) {
-        Panes.show(fields, !now.isEmpty());
-        fields.getChildren().setAll(now.stream().map(FieldView::new).toList());
+    private void showFields(List<BoundField> boundFields) {
+        Panes.show(fields, !boundFields.isEmpty());
+        fields.getChildren().setAll(boundFields.stream().map(FieldView::new).toList());
     }
 }

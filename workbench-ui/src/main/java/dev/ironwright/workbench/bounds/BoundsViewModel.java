@@ -22,7 +22,7 @@ public final class BoundsViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Map<String, String>> settings =
             new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyObjectWrapper<Map<String, String>> words =
+    private final ReadOnlyObjectWrapper<Map<String, String>> commandLineSettings =
             new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyBooleanWrapper shown = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
@@ -46,15 +46,15 @@ public final class BoundsViewModel {
     /// Shows the bounds of a model.
     ///
     /// @param initial the values that a seeded bug is to be found with
-    /// @param keep values to keep where the model has such a bound, after an edit of the same model
+    /// @param previousValues values to keep where the model has such a bound, after an edit of the same model
     /// @param docs what the source says about each bound
     public void show(
             BoundsType bounds,
             Map<String, String> initial,
-            Map<String, String> keep,
+            Map<String, String> previousValues,
             Map<String, String> docs) {
         type = Optional.of(bounds);
-        var made =
+        var created =
                 bounds.bounds().stream()
                         .map(b ->
                                 new BoundField(
@@ -62,18 +62,19 @@ public final class BoundsViewModel {
                                         initial.getOrDefault(b.name(), b.initial()),
                                         docs.getOrDefault(b.name(), "")))
                         .toList();
-        for (var field : made) {
-            Optional.ofNullable(keep.get(field.name())).ifPresent(field.textProperty()::set);
+        for (var field : created) {
+            Optional.ofNullable(previousValues.get(field.name()))
+                    .ifPresent(field.textProperty()::set);
         }
-        fields.set(made);
-        made.forEach(field -> field.textProperty().subscribe(this::judge));
-        judge();
+        fields.set(created);
+        created.forEach(field -> field.textProperty().subscribe(this::validate));
+        validate();
     }
 
     public void clear() {
         type = Optional.empty();
         fields.set(List.of());
-        judge();
+        validate();
     }
 
     public void reset() {
@@ -86,14 +87,14 @@ public final class BoundsViewModel {
     }
 
     /// The values that a command line must set, given the variant's own defaults.
-    public ReadOnlyObjectProperty<Map<String, String>> wordsProperty() {
-        return words.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Map<String, String>> commandLineSettingsProperty() {
+        return commandLineSettings.getReadOnlyProperty();
     }
 
-    private Map<String, String> changed(Predicate<BoundField> usual) {
+    private Map<String, String> valuesExcept(Predicate<BoundField> isDefault) {
         var changed = new LinkedHashMap<String, String>();
         fields.get().stream()
-                .filter(usual.negate())
+                .filter(isDefault.negate())
                 .forEach(field -> changed.put(field.name(), field.textProperty().get().strip()));
         return changed;
     }
@@ -105,23 +106,23 @@ public final class BoundsViewModel {
         return values;
     }
 
-    private void judge() {
-        settings.set(changed(BoundField::isDeclared));
-        words.set(changed(BoundField::isInitial));
+    private void validate() {
+        settings.set(valuesExcept(BoundField::isModelDefault));
+        commandLineSettings.set(valuesExcept(BoundField::isInitial));
         shown.set(type.isPresent());
         if (type.isEmpty()) {
             problem.set("");
             return;
         }
-        var wrong =
+        var invalid =
                 fields.get().stream().filter(f -> !f.problem().getValue().isEmpty()).findFirst();
         problem.set(
-                wrong.map(f -> f.name() + ": " + f.problem().getValue())
-                        .orElseGet(() -> rejection(type.get())));
+                invalid.map(f -> f.name() + ": " + f.problem().getValue())
+                        .orElseGet(() -> constructorError(type.get())));
     }
 
     /// Returns the error thrown by the bounds record's constructor, if any.
-    private String rejection(BoundsType bounds) {
+    private String constructorError(BoundsType bounds) {
         try {
             bounds.read(settings.get());
             return "";

@@ -17,36 +17,40 @@ import java.util.List;
 /// Adds checkpointing to a search plan, resuming an existing checkpoint if its options match.
 final class CheckpointSettings {
 
-    private static final Duration EVERY = Duration.ofMinutes(5);
+    private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     /// What a search writes beside its manifest.
-    private static final List<String> WRITTEN =
+    private static final List<String> CHECKPOINT_FILES =
             List.of("journal", "states", "lock", "manifest.new");
 
     private CheckpointSettings() {}
 
     /// The plan, kept in the folder. What is kept is reduced only when that was asked for.
     ///
-    /// @param words what is asked for, as `./ironwright check` is asked for it
+    /// @param arguments what is asked for, as `./ironwright check` is asked for it
     /// @throws IllegalArgumentException when another search is kept there, or none can be read
-    static Plan in(Path folder, List<String> words, Plan plan) {
-        var kept = new Checkpoints(folder, EVERY, origin(folder, words), words);
-        return SearchOptions.saved(plan, kept);
+    static Plan applyTo(Path folder, List<String> arguments, Plan plan) {
+        var checkpoints = new Checkpoints(folder, INTERVAL, origin(folder, arguments), arguments);
+        return SearchOptions.saved(plan, checkpoints);
     }
 
-    private static Origin origin(Path folder, List<String> words) {
+    private static Origin origin(Path folder, List<String> arguments) {
         if (!Files.exists(folder.resolve("manifest"))) {
-            var foreign = WRITTEN.stream().map(folder::resolve).filter(Files::exists).findFirst();
-            if (foreign.isPresent()) {
+            var unrelated =
+                    CHECKPOINT_FILES.stream()
+                            .map(folder::resolve)
+                            .filter(Files::exists)
+                            .findFirst();
+            if (unrelated.isPresent()) {
                 throw new IllegalArgumentException(
                         ("A checkpoint would overwrite the unrelated file %s. Choose"
                                         + " another folder.")
-                                .formatted(foreign.get()));
+                                .formatted(unrelated.get()));
             }
             return Origin.ANEW;
         }
-        var request = request(folder);
-        if (!new SavedRequest(request).matches(new SavedRequest(words))) {
+        var request = savedArguments(folder);
+        if (!new SavedRequest(request).matches(new SavedRequest(arguments))) {
             throw new IllegalArgumentException(
                     ("The folder %s contains a checkpoint of a different search (%s)."
                                     + " Choose another folder, or run %s resume %s")
@@ -55,7 +59,7 @@ final class CheckpointSettings {
         return Origin.SAVED;
     }
 
-    private static List<String> request(Path folder) {
+    private static List<String> savedArguments(Path folder) {
         try {
             return CheckpointFolder.read(folder).request();
         } catch (CheckpointException e) {

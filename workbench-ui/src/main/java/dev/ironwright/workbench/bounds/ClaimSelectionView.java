@@ -28,36 +28,36 @@ final class ClaimSelectionView extends VBox {
         getStyleClass().add("form-fields");
         list.getStyleClass().add("claims");
         count.getStyleClass().add("form-hint");
-        var fold = new ToggleButton("", Icons.of(Feather.CHEVRON_DOWN));
-        fold.getStyleClass().add("fold");
-        Buttons.explain(fold, "Select the claims to check");
-        fold.setAccessibleText("Select the claims to check");
-        fold.setId("fold-claims");
-        var head = new HBox(8, Panes.heading("Claims"), count, Panes.spacer(), fold);
-        head.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(head, list);
-        fold.selectedProperty().subscribe(open -> Panes.show(list, open));
-        model.choicesProperty().subscribe(this::fill);
-        model.onlyProperty().subscribe(_ -> tell());
+        var expandButton = new ToggleButton("", Icons.of(Feather.CHEVRON_DOWN));
+        expandButton.getStyleClass().add("fold");
+        Buttons.setHelp(expandButton, "Select the claims to check");
+        expandButton.setAccessibleText("Select the claims to check");
+        expandButton.setId("fold-claims");
+        var header = new HBox(8, Panes.heading("Claims"), count, Panes.spacer(), expandButton);
+        header.setAlignment(Pos.CENTER_LEFT);
+        getChildren().addAll(header, list);
+        expandButton.selectedProperty().subscribe(open -> Panes.show(list, open));
+        model.choicesProperty().subscribe(this::showChoices);
+        model.selectedClaimsProperty().subscribe(_ -> updateCount());
     }
 
-    private void fill(List<Choice> choices) {
+    private void showChoices(List<Choice> choices) {
         list.getChildren().setAll(choices.stream().map(ClaimSelectionView::box).toList());
         Panes.show(this, !choices.isEmpty());
-        tell();
+        updateCount();
     }
 
-    private void tell() {
-        int all = model.choicesProperty().get().size();
-        int chosen = all - model.without().size();
-        count.setText(chosen == all ? "all " + all : chosen + " of " + all);
+    private void updateCount() {
+        int total = model.choicesProperty().get().size();
+        int chosen = total - model.deselected().size();
+        count.setText(chosen == total ? "all " + total : chosen + " of " + total);
     }
 
     private static CheckBox box(Choice choice) {
         var box = new CheckBox(choice.name());
         box.selectedProperty().bindBidirectional(choice.chosen());
         box.setId("claim-" + choice.name());
-        Buttons.explain(
+        Buttons.setHelp(
                 box,
                 choice.doc().isEmpty()
                         ? choice.kind()

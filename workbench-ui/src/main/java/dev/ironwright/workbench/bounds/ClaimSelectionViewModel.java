@@ -22,7 +22,8 @@ public final class ClaimSelectionViewModel {
 
     private final ReadOnlyObjectWrapper<List<Choice>> choices =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<List<String>> only = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<String>> selectedClaims =
+            new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<String> problem = new ReadOnlyObjectWrapper<>("");
 
     /// One for each claim; replaced when another model is shown.
@@ -31,8 +32,8 @@ public final class ClaimSelectionViewModel {
     }
 
     /// The claims that a run looks at; empty when at all of them.
-    public ReadOnlyObjectProperty<List<String>> onlyProperty() {
-        return only.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<String>> selectedClaimsProperty() {
+        return selectedClaims.getReadOnlyProperty();
     }
 
     /// Why a run cannot start with this choice; empty when it can.
@@ -42,8 +43,8 @@ public final class ClaimSelectionViewModel {
 
     /// Shows the claims of a model.
     ///
-    /// @param without those that stay left out after an edit of the same model
-    public void show(Loaded loaded, Set<String> without) {
+    /// @param deselected those that stay left out after an edit of the same model
+    public void show(Loaded loaded, Set<String> deselected) {
         choices.set(
                 loaded.model().claims().stream()
                         .filter(claim -> kind(loaded, claim).mayBeLeftOut())
@@ -52,15 +53,16 @@ public final class ClaimSelectionViewModel {
                                         claim.name(),
                                         kind(loaded, claim).word(),
                                         loaded.sources().doc(claim.record()).orElse(""),
-                                        new SimpleBooleanProperty(!without.contains(claim.name()))))
+                                        new SimpleBooleanProperty(
+                                                !deselected.contains(claim.name()))))
                         .toList());
-        choices.get().forEach(choice -> choice.chosen().subscribe(_ -> judge()));
-        judge();
+        choices.get().forEach(choice -> choice.chosen().subscribe(_ -> validate()));
+        validate();
     }
 
     public void clear() {
         choices.set(List.of());
-        judge();
+        validate();
     }
 
     /// Chooses all claims.
@@ -69,7 +71,7 @@ public final class ClaimSelectionViewModel {
     }
 
     /// The claims that are left out.
-    public Set<String> without() {
+    public Set<String> deselected() {
         return Set.copyOf(names(false));
     }
 
@@ -84,9 +86,9 @@ public final class ClaimSelectionViewModel {
                 .toList();
     }
 
-    private void judge() {
+    private void validate() {
         var chosen = names(true);
-        only.set(chosen.size() == choices.get().size() ? List.of() : chosen);
+        selectedClaims.set(chosen.size() == choices.get().size() ? List.of() : chosen);
         problem.set(
                 chosen.isEmpty() && !choices.get().isEmpty() ? "Select at least one claim." : "");
     }

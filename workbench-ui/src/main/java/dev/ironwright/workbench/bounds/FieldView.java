@@ -24,12 +24,12 @@ import java.util.Locale;
 /// The form row for one model bound: a label, an input control and a validation message.
 final class FieldView extends VBox {
 
-    private static final double INPUT = 132;
+    private static final double INPUT_WIDTH = 132;
 
     FieldView(BoundField field) {
         getStyleClass().add("form-field");
-        var name = new Label(words(field.name()));
-        name.setTooltip(Buttons.tooltip(tip(field)));
+        var name = new Label(toLabel(field.name()));
+        name.setTooltip(Buttons.tooltip(tooltipText(field)));
         name.setMaxWidth(Double.MAX_VALUE);
         name.setMinWidth(90);
         HBox.setHgrow(name, Priority.ALWAYS);
@@ -37,7 +37,7 @@ final class FieldView extends VBox {
         name.setLabelFor(input.lookup("#bound-" + field.name()));
         var line = new HBox(8, name, input);
         line.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(line, problem(field.problem()));
+        getChildren().addAll(line, problemLabel(field.problem()));
         if (!field.hint().isEmpty()) {
             var hint = new Label(field.hint().replace("..", " to "));
             hint.getStyleClass().add("form-hint");
@@ -47,7 +47,7 @@ final class FieldView extends VBox {
     }
 
     /// A line for what is wrong, which takes no room while nothing is.
-    static Label problem(ObservableValue<String> problem) {
+    static Label problemLabel(ObservableValue<String> problem) {
         var label = new Label();
         label.getStyleClass().add("form-problem");
         label.setWrapText(true);
@@ -56,13 +56,13 @@ final class FieldView extends VBox {
         return label;
     }
 
-    private static String tip(BoundField field) {
-        var usual = "--set %s=%s".formatted(field.name(), field.bound().initial());
-        return field.doc().isEmpty() ? usual : field.doc() + "\n" + usual;
+    private static String tooltipText(BoundField field) {
+        var defaultOption = "--set %s=%s".formatted(field.name(), field.bound().initial());
+        return field.doc().isEmpty() ? defaultOption : field.doc() + "\n" + defaultOption;
     }
 
     /// `resourceManagers` as `resource managers`.
-    private static String words(String name) {
+    private static String toLabel(String name) {
         var spaced = name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ");
         return Character.toUpperCase(spaced.charAt(0))
                 + spaced.substring(1).toLowerCase(Locale.ROOT);
@@ -70,55 +70,56 @@ final class FieldView extends VBox {
 
     private static Node input(BoundField field) {
         return switch (field.kind()) {
-            case CHECK -> check(field);
-            case CHOICE -> choice(field);
-            case NUMBER -> number(field);
-            case TEXT -> text(field);
+            case CHECK -> checkBox(field);
+            case CHOICE -> comboBox(field);
+            case NUMBER -> numberSpinner(field);
+            case TEXT -> textField(field);
         };
     }
 
-    private static Node check(BoundField field) {
+    private static Node checkBox(BoundField field) {
         var box = new CheckBox();
         box.setSelected(field.textProperty().get().equals("true"));
-        box.selectedProperty().subscribe(on -> field.textProperty().set(String.valueOf(on)));
+        box.selectedProperty()
+                .subscribe(selected -> field.textProperty().set(String.valueOf(selected)));
         field.textProperty().subscribe(text -> box.setSelected(text.equals("true")));
         box.setId("bound-" + field.name());
         return box;
     }
 
-    private static Node choice(BoundField field) {
+    private static Node comboBox(BoundField field) {
         var box = new ComboBox<String>();
         box.getItems().setAll(field.choices());
-        box.setPrefWidth(INPUT);
+        box.setPrefWidth(INPUT_WIDTH);
         box.valueProperty().bindBidirectional(field.textProperty());
         box.setId("bound-" + field.name());
         return box;
     }
 
     /// A field with a step up and a step down; typing is checked as one types.
-    private static Node number(BoundField field) {
-        var input = text(field);
+    private static Node numberSpinner(BoundField field) {
+        var input = textField(field);
         input.setAlignment(Pos.CENTER_RIGHT);
         input.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
-                field.step(event.getCode() == KeyCode.UP ? 1 : -1);
+                field.increment(event.getCode() == KeyCode.UP ? 1 : -1);
                 event.consume();
             }
         });
-        input.setPrefWidth(INPUT - 56);
-        var less = Buttons.icon(Feather.MINUS, "Decrease (Down)", () -> field.step(-1));
-        var more = Buttons.icon(Feather.PLUS, "Increase (Up)", () -> field.step(1));
-        less.setFocusTraversable(false);
-        more.setFocusTraversable(false);
-        var line = new HBox(less, input, more);
+        input.setPrefWidth(INPUT_WIDTH - 56);
+        var decrease = Buttons.icon(Feather.MINUS, "Decrease (Down)", () -> field.increment(-1));
+        var increase = Buttons.icon(Feather.PLUS, "Increase (Up)", () -> field.increment(1));
+        decrease.setFocusTraversable(false);
+        increase.setFocusTraversable(false);
+        var line = new HBox(decrease, input, increase);
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("stepping");
         return line;
     }
 
-    private static TextField text(BoundField field) {
+    private static TextField textField(BoundField field) {
         var input = new TextField();
-        input.setPrefWidth(INPUT);
+        input.setPrefWidth(INPUT_WIDTH);
         input.textProperty().bindBidirectional(field.textProperty());
         input.setId("bound-" + field.name());
         field.problem()

@@ -42,7 +42,7 @@ public final class FormViewModel {
     private boolean filled;
 
     /// The bounds and deselected claims that are restored when a model is reopened.
-    private record Input(Map<String, String> bounds, Set<String> without) {}
+    private record Input(Map<String, String> bounds, Set<String> deselected) {}
 
     /// @param spec what names the open model on the command line; empty when none is open
     public FormViewModel(ObservableValue<String> spec) {
@@ -51,9 +51,9 @@ public final class FormViewModel {
                 Bindings.createStringBinding(
                         () -> commandLine(spec.getValue()),
                         spec,
-                        bounds.wordsProperty(),
+                        bounds.commandLineSettingsProperty(),
                         classPath,
-                        claims.onlyProperty(),
+                        claims.selectedClaimsProperty(),
                         options.flags());
         problem =
                 Bindings.createStringBinding(
@@ -87,9 +87,9 @@ public final class FormViewModel {
 
     /// The next model that fills the form is another one. What was put in for this one is there again
     /// when one comes back to it.
-    public void anotherModel() {
+    public void prepareForAnotherModel() {
         if (filled) {
-            inputs.put(spec.getValue(), new Input(bounds.values(), claims.without()));
+            inputs.put(spec.getValue(), new Input(bounds.values(), claims.deselected()));
         }
         filled = false;
     }
@@ -98,20 +98,20 @@ public final class FormViewModel {
     public void fill(Loaded model) {
         var input =
                 filled
-                        ? new Input(bounds.values(), claims.without())
+                        ? new Input(bounds.values(), claims.deselected())
                         : inputs.getOrDefault(spec.getValue(), new Input(Map.of(), Set.of()));
-        var keep = input.bounds();
-        var without = input.without();
+        var previousValues = input.bounds();
+        var deselected = input.deselected();
         filled = true;
         classPath.set(Loader.classPath(model.model()));
         var initial = model.variant().map(Variant::settings).orElse(Map.of());
         var type = model.model().bounds();
         var docs =
                 model.sources().doc(type.record()).map(ParameterDocs::parameters).orElse(Map.of());
-        bounds.show(type, initial, keep, docs);
-        claims.show(model, without);
+        bounds.show(type, initial, previousValues, docs);
+        claims.show(model, deselected);
         boolean symbolic = model.variant().filter(Variant::symbolic).isPresent();
-        options.searching().prefer(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
+        options.searching().setDefaultOrder(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
     }
 
     /// Empties the form, unless it is filled by the same model before it was broken.
@@ -134,77 +134,82 @@ public final class FormViewModel {
     /// @throws IllegalArgumentException when the model refuses the bounds
     /// @throws dev.ironwright.protocols.model.MistakeException when the protocol is badly written
     public Instance instance(Loaded model) {
-        var only = claims.onlyProperty().get();
-        return within(only.isEmpty() ? model.model() : model.model().claiming(only));
+        var selectedClaims = claims.selectedClaimsProperty().get();
+        return instantiate(
+                selectedClaims.isEmpty() ? model.model() : model.model().claiming(selectedClaims));
     }
 
     /// The model with hosts and all of its claims.
     ///
     /// @throws IllegalArgumentException when the model refuses the bounds
-    public Instance whole(Loaded model) {
-        return within(model.model());
+    public Instance instanceWithAllClaims(Loaded model) {
+        return instantiate(model.model());
     }
 
     /// What is run, kept in a folder when the form says so. A search that is kept there, and is the
     /// same, goes on.
     ///
     /// @throws IllegalArgumentException when the folder keeps another search
-    public Subject kept(Subject subject) {
-        var folder = options.searching().folderProperty().get().strip();
+    public Subject withCheckpoint(Subject subject) {
+        var folder = options.searching().checkpointFolderProperty().get().strip();
         if (folder.isEmpty()) {
             return subject;
         }
-        var place = ModelPlace.in(Path.of(""), subject.spec()).orElse(subject.spec());
-        var flags = options.search().withoutCheckpoint().flags();
-        var words = command("check", place, claims.onlyProperty().get(), flags).words();
-        return subject.with(CheckpointSettings.in(Path.of(folder), words, subject.plan()));
+        var absoluteSpec = ModelPlace.in(Path.of(""), subject.spec()).orElse(subject.spec());
+        var flags = options.searchOptions().withoutCheckpoint().flags();
+        var arguments =
+                command("check", absoluteSpec, claims.selectedClaimsProperty().get(), flags)
+                        .words();
+        return subject.withPlan(
+                CheckpointSettings.applyTo(Path.of(folder), arguments, subject.plan()));
     }
 
     /// Returns an `induct` or `infer` command line.
     ///
     /// @param option the option that names each of the claims
-    public String induction(String command, String spec, String option, List<String> claims) {
+    public String inductionCommand(
+            String command, String spec, String option, List<String> claims) {
         return new CommandLineBuilder(command)
                 .parameter(spec)
                 .classPath(classPath.get())
-                .settings(bounds.wordsProperty().get())
+                .settings(bounds.commandLineSettingsProperty().get())
                 .all(option, claims)
-                .options(network(Map.of()))
+                .options(withNetworkFlag(Map.of()))
                 .toString();
     }
 
     /// The command line that says how many states there are.
     ///
     /// @param flags options with their values
-    public String estimate(String spec, Map<String, String> flags) {
-        return command("estimate", spec, List.of(), network(flags)).toString();
+    public String estimateCommand(String spec, Map<String, String> flags) {
+        return command("estimate", spec, List.of(), withNetworkFlag(flags)).toString();
     }
 
     /// The command line of another command about the model.
     ///
     /// @param flags options with their values
-    public String about(String command, String spec, Map<String, String> flags) {
-        return command(command, spec, List.of(), network(flags)).toString();
+    public String modelCommand(String command, String spec, Map<String, String> flags) {
+        return command(command, spec, List.of(), withNetworkFlag(flags)).toString();
     }
 
     /// The command line that takes random walks.
     ///
     /// @param flags options with their values
-    public String simulation(String spec, Map<String, String> flags) {
-        var only = claims.onlyProperty().get();
-        return command("simulate", spec, only, network(flags)).toString();
+    public String simulationCommand(String spec, Map<String, String> flags) {
+        var selectedClaims = claims.selectedClaimsProperty().get();
+        return command("simulate", spec, selectedClaims, withNetworkFlag(flags)).toString();
     }
 
     /// These options, and the network when it is another than the protocol's own.
-    private Map<String, String> network(Map<String, String> flags) {
-        var all = new LinkedHashMap<String, String>();
-        options.networkProperty().get().ifPresent(kind -> all.put("--network", kind.label()));
-        all.putAll(flags);
-        return all;
+    private Map<String, String> withNetworkFlag(Map<String, String> flags) {
+        var combined = new LinkedHashMap<String, String>();
+        options.networkProperty().get().ifPresent(kind -> combined.put("--network", kind.label()));
+        combined.putAll(flags);
+        return combined;
     }
 
     /// With the bounds of the form; refused as the command line refuses it.
-    private Instance within(Model model) {
+    private Instance instantiate(Model model) {
         var instance =
                 model.within(bounds.settingsProperty().get(), options.networkProperty().get());
         if (options.searching().symmetryProperty().get() == Plan.Symmetry.ON
@@ -222,7 +227,7 @@ public final class FormViewModel {
     /// @throws IllegalArgumentException when the model refuses the bounds
     /// @throws dev.ironwright.protocols.model.MistakeException when the protocol is badly written
     public Instance instance(Loaded model, String claim) {
-        return within(model.model().claiming(List.of(claim)));
+        return instantiate(model.model().claiming(List.of(claim)));
     }
 
     /// The command line that looks at these claims, whether or not there are deadlocks.
@@ -237,12 +242,12 @@ public final class FormViewModel {
 
     /// A command for the model within the bounds of the form.
     private CommandLineBuilder command(
-            String name, String spec, List<String> only, Map<String, String> flags) {
+            String name, String spec, List<String> selectedClaims, Map<String, String> flags) {
         return new CommandLineBuilder(name)
                 .parameter(spec)
                 .classPath(classPath.get())
-                .settings(bounds.wordsProperty().get())
-                .all("--property", only)
+                .settings(bounds.commandLineSettingsProperty().get())
+                .all("--property", selectedClaims)
                 .options(flags);
     }
 
@@ -250,8 +255,8 @@ public final class FormViewModel {
         return Optional.of(spec)
                 .filter(name -> !name.isEmpty())
                 .map(name -> {
-                    var only = claims.onlyProperty().get();
-                    return command("check", name, only, options.flags().get()).toString();
+                    var selectedClaims = claims.selectedClaimsProperty().get();
+                    return command("check", name, selectedClaims, options.flags().get()).toString();
                 })
                 .orElse("");
     }

@@ -25,14 +25,14 @@ import java.util.function.Function;
 /// The form controls for search options, such as limits and reductions.
 final class OptionsView extends VBox {
 
-    private static final double INPUT = 132;
-    private static final double NETWORK = 172;
-    private static final String OWN = "model default";
+    private static final double INPUT_WIDTH = 132;
+    private static final double CHOICE_WIDTH = 172;
+    private static final String MODEL_DEFAULT = "model default";
 
     OptionsView(OptionsViewModel model) {
         getStyleClass().add("form-fields");
         var deadlock = new CheckBox("Report deadlocks");
-        Buttons.explain(
+        Buttons.setHelp(
                 deadlock,
                 "Reports an error if no action is enabled in a state that is not"
                         + " declared final.");
@@ -42,7 +42,7 @@ final class OptionsView extends VBox {
                         Panes.heading("Options"),
                         row(
                                 "Network",
-                                network(model),
+                                networkChoice(model),
                                 "Whether packets can be reordered, lost or duplicated."),
                         deadlock,
                         row(
@@ -61,11 +61,11 @@ final class OptionsView extends VBox {
                                 "Max time",
                                 text(model.maxTimeProperty(), "none", "max-time"),
                                 "Time limit, such as 60s, 5m or 1h."));
-        searching(model.searching());
-        getChildren().add(FieldView.problem(model.problem()));
+        addSearchRows(model.searching());
+        getChildren().add(FieldView.problemLabel(model.problem()));
     }
 
-    private void searching(SearchingViewModel model) {
+    private void addSearchRows(SearchingViewModel model) {
         getChildren()
                 .addAll(
                         row(
@@ -102,28 +102,28 @@ final class OptionsView extends VBox {
                                 "Memory limit for the search, such as 512m or 4g."),
                         row(
                                 "Checkpoint",
-                                text(model.folderProperty(), "no folder", "checkpoint"),
+                                text(model.checkpointFolderProperty(), "no folder", "checkpoint"),
                                 "Saves the search to this folder every five minutes"
                                         + " and when it ends. To continue, run again with the"
                                         + " same folder and options, or use "
                                         + Program.COMMAND
                                         + " resume."),
-                        exact(model),
-                        unoptimized(model));
+                        exactBox(model),
+                        noOptimizationsBox(model));
     }
 
-    private static CheckBox unoptimized(SearchingViewModel model) {
+    private static CheckBox noOptimizationsBox(SearchingViewModel model) {
         var box = new CheckBox("Disable optimizations");
         box.setId("no-optimizations");
-        Buttons.explain(box, "Disables every cache, shortcut and reduction, to confirm a verdict.");
+        Buttons.setHelp(box, "Disables every cache, shortcut and reduction, to confirm a verdict.");
         box.selectedProperty().bindBidirectional(model.unoptimizedProperty());
         return box;
     }
 
-    private static CheckBox exact(SearchingViewModel model) {
+    private static CheckBox exactBox(SearchingViewModel model) {
         var exact = new CheckBox("Compare states exactly");
         exact.setId("exact");
-        Buttons.explain(
+        Buttons.setHelp(
                 exact,
                 "Compares whole states instead of 64-bit fingerprints: takes more time and"
                         + " memory.");
@@ -132,15 +132,15 @@ final class OptionsView extends VBox {
     }
 
     private static <T> Node choice(
-            String id, ObjectProperty<T> value, T[] all, Function<T, String> label) {
+            String id, ObjectProperty<T> value, T[] values, Function<T, String> label) {
         var box = new ComboBox<String>();
-        Arrays.stream(all).map(label).forEach(box.getItems()::add);
-        box.setPrefWidth(NETWORK);
+        Arrays.stream(values).map(label).forEach(box.getItems()::add);
+        box.setPrefWidth(CHOICE_WIDTH);
         box.setId(id);
-        value.subscribe(now -> box.setValue(label.apply(now)));
+        value.subscribe(selected -> box.setValue(label.apply(selected)));
         box.valueProperty()
                 .subscribe(text ->
-                        Arrays.stream(all)
+                        Arrays.stream(values)
                                 .filter(each -> label.apply(each).equals(text))
                                 .findFirst()
                                 .ifPresent(value::set));
@@ -149,7 +149,7 @@ final class OptionsView extends VBox {
 
     private static Node row(String name, Node input, String tip) {
         var label = new Label(name);
-        Buttons.explain(label, tip);
+        Buttons.setHelp(label, tip);
         label.setMaxWidth(Double.MAX_VALUE);
         label.setLabelFor(input);
         HBox.setHgrow(label, Priority.ALWAYS);
@@ -163,19 +163,19 @@ final class OptionsView extends VBox {
         field.setId(id);
         field.setPromptText(prompt);
         field.setAlignment(Pos.CENTER_RIGHT);
-        field.setPrefWidth(INPUT);
+        field.setPrefWidth(INPUT_WIDTH);
         field.textProperty().bindBidirectional(value);
         return field;
     }
 
-    private static Node network(OptionsViewModel model) {
+    private static Node networkChoice(OptionsViewModel model) {
         var box = new ComboBox<String>();
-        box.getItems().add(OWN);
+        box.getItems().add(MODEL_DEFAULT);
         Arrays.stream(Network.values()).map(Network::label).forEach(box.getItems()::add);
-        box.setPrefWidth(NETWORK);
+        box.setPrefWidth(CHOICE_WIDTH);
         box.setId("network");
         model.networkProperty()
-                .subscribe(kind -> box.setValue(kind.map(Network::label).orElse(OWN)));
+                .subscribe(kind -> box.setValue(kind.map(Network::label).orElse(MODEL_DEFAULT)));
         box.valueProperty()
                 .subscribe(label ->
                         model.networkProperty()

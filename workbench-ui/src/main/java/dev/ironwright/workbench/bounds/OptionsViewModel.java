@@ -58,7 +58,7 @@ public final class OptionsViewModel {
     private final StringProperty maxTime = new SimpleStringProperty("");
     private final ObjectBinding<Map<String, String>> flags =
             Bindings.createObjectBinding(
-                    () -> search().flags(),
+                    () -> searchOptions().flags(),
                     network,
                     deadlock,
                     workers,
@@ -66,7 +66,7 @@ public final class OptionsViewModel {
                     maxStates,
                     maxTime,
                     searching.flags());
-    private final StringBinding problem = Bindings.createStringBinding(this::judge, flags);
+    private final StringBinding problem = Bindings.createStringBinding(this::validate, flags);
 
     public SearchingViewModel searching() {
         return searching;
@@ -124,10 +124,10 @@ public final class OptionsViewModel {
     ///
     /// @throws IllegalArgumentException when [#problem] says why
     public Plan plan() {
-        return search().plan();
+        return searchOptions().plan();
     }
 
-    private String judge() {
+    private String validate() {
         try {
             // Read the binding: JavaFX invalidates it again only after it has been read.
             SearchOptions.of(flags.get()).plan();
@@ -139,20 +139,20 @@ public final class OptionsViewModel {
         }
     }
 
-    SearchOptions search() {
-        var given = new LinkedHashMap<>(searching.flags().get());
-        network.get().ifPresent(kind -> given.put("--network", kind.label()));
-        given.put("--deadlock", deadlock.get() ? "on" : "off");
+    SearchOptions searchOptions() {
+        var options = new LinkedHashMap<>(searching.flags().get());
+        network.get().ifPresent(kind -> options.put("--network", kind.label()));
+        options.put("--deadlock", deadlock.get() ? "on" : "off");
         if (!workers.get().strip().equals(String.valueOf(Plan.DEFAULT.workers()))) {
-            given.put("--workers", withoutSeparators(workers));
+            options.put("--workers", withoutSeparators(workers));
         }
-        putUnlessBlank(given, "--max-depth", maxDepth);
-        putUnlessBlank(given, "--max-states", maxStates);
+        putUnlessBlank(options, "--max-depth", maxDepth);
+        putUnlessBlank(options, "--max-states", maxStates);
         if (!maxTime.get().isBlank()) {
             var time = withoutSeparators(maxTime);
-            given.put("--max-time", time.matches("\\d+") ? time + "s" : time);
+            options.put("--max-time", time.matches("\\d+") ? time + "s" : time);
         }
-        return SearchOptions.of(given);
+        return SearchOptions.of(options);
     }
 
     private static void putUnlessBlank(

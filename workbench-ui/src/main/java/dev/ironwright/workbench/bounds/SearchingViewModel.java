@@ -21,7 +21,7 @@ import java.util.Map;
 public final class SearchingViewModel {
 
     private final ObjectProperty<Order> order = new SimpleObjectProperty<>(Plan.DEFAULT.order());
-    private final ObjectProperty<Order> usualOrder =
+    private final ObjectProperty<Order> defaultOrder =
             new SimpleObjectProperty<>(Plan.DEFAULT.order());
     private final ObjectProperty<Plan.Symmetry> symmetry =
             new SimpleObjectProperty<>(Plan.DEFAULT.symmetry());
@@ -30,18 +30,18 @@ public final class SearchingViewModel {
     private final BooleanProperty exact = new SimpleBooleanProperty();
     private final BooleanProperty unoptimized = new SimpleBooleanProperty();
     private final StringProperty memory = new SimpleStringProperty("");
-    private final StringProperty folder = new SimpleStringProperty("");
+    private final StringProperty checkpointFolder = new SimpleStringProperty("");
     private final ObjectBinding<Map<String, String>> flags =
             Bindings.createObjectBinding(
-                    this::changed,
+                    this::nonDefaultFlags,
                     order,
-                    usualOrder,
+                    defaultOrder,
                     symmetry,
                     partialOrder,
                     exact,
                     unoptimized,
                     memory,
-                    folder);
+                    checkpointFolder);
 
     /// Which states come next.
     public ObjectProperty<Order> orderProperty() {
@@ -74,8 +74,8 @@ public final class SearchingViewModel {
     }
 
     /// Where the search is kept, so that it can go on after an end of the program; empty for nowhere.
-    public StringProperty folderProperty() {
-        return folder;
+    public StringProperty checkpointFolderProperty() {
+        return checkpointFolder;
     }
 
     /// The options of the command line that say the same. One without a value stands for itself.
@@ -84,47 +84,47 @@ public final class SearchingViewModel {
     }
 
     /// Sets the search that the open model selects. A different choice of the user is kept.
-    void prefer(Order preferred) {
-        if (order.get() == usualOrder.get()) {
+    void setDefaultOrder(Order preferred) {
+        if (order.get() == defaultOrder.get()) {
             order.set(preferred);
         }
-        usualOrder.set(preferred);
+        defaultOrder.set(preferred);
     }
 
     void reset() {
-        order.set(usualOrder.get());
+        order.set(defaultOrder.get());
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
         exact.set(false);
         unoptimized.set(false);
         memory.set("");
-        folder.set("");
+        checkpointFolder.set("");
     }
 
-    private Map<String, String> changed() {
-        var changed = new LinkedHashMap<String, String>();
+    private Map<String, String> nonDefaultFlags() {
+        var result = new LinkedHashMap<String, String>();
         if (symmetry.get() != Plan.DEFAULT.symmetry()) {
-            changed.put("--symmetry", label(symmetry.get()));
+            result.put("--symmetry", label(symmetry.get()));
         }
-        if (usualOrder.get() != Plan.DEFAULT.order() || order.get() != Plan.DEFAULT.order()) {
-            changed.put("--search", order.get().label());
+        if (defaultOrder.get() != Plan.DEFAULT.order() || order.get() != Plan.DEFAULT.order()) {
+            result.put("--search", order.get().label());
         }
         if (partialOrder.get() != Plan.DEFAULT.partialOrder()) {
-            changed.put("--por", label(partialOrder.get()));
+            result.put("--por", label(partialOrder.get()));
         }
         if (!memory.get().isBlank()) {
-            changed.put("--memory", memory.get().replaceAll("\\s", "").toLowerCase(Locale.ROOT));
+            result.put("--memory", memory.get().replaceAll("\\s", "").toLowerCase(Locale.ROOT));
         }
         if (exact.get()) {
-            changed.put("--exact", "");
+            result.put("--exact", "");
         }
         if (unoptimized.get()) {
-            changed.put(SearchOptions.NO_OPTIMIZATIONS, "");
+            result.put(SearchOptions.NO_OPTIMIZATIONS, "");
         }
-        if (!folder.get().isBlank()) {
-            changed.put(SearchOptions.CHECKPOINT, folder.get().strip());
+        if (!checkpointFolder.get().isBlank()) {
+            result.put(SearchOptions.CHECKPOINT, checkpointFolder.get().strip());
         }
-        return changed;
+        return result;
     }
 
     static String label(Enum<?> choice) {

@@ -27,31 +27,31 @@ public record ClaimFinding(
     /// Before any search.
     public static final ClaimFinding NONE =
             new ClaimFinding(
-                    ClaimVerdict.NOT_ASKED,
+                    ClaimVerdict.NOT_CHECKED,
                     "This claim has not been checked yet.",
                     0,
                     Optional.empty());
 
     /// Where the bounds leave it out.
-    static final ClaimFinding LEFT_OUT =
+    static final ClaimFinding NOT_APPLICABLE =
             new ClaimFinding(
-                    ClaimVerdict.NOT_ASKED,
+                    ClaimVerdict.NOT_CHECKED,
                     "This claim does not apply within these bounds.",
                     0,
                     Optional.empty());
 
     /// What a search says of this claim, and no more than that.
     public static ClaimFinding of(String claim, Evidence evidence) {
-        if (!evidence.asks(claim)) {
-            return LEFT_OUT;
+        if (!evidence.includesClaim(claim)) {
+            return NOT_APPLICABLE;
         }
-        return evidence.decided(claim)
-                .map(result -> ofBehaviours(result, evidence))
-                .orElseGet(() -> ofStates(claim, evidence));
+        return evidence.livenessResult(claim)
+                .map(result -> ofLivenessClaim(result, evidence))
+                .orElseGet(() -> ofSafetyClaim(claim, evidence));
     }
 
     /// True when a search for this claim alone may say more: something else ended this one.
-    boolean open() {
+    boolean needsOwnSearch() {
         return outcome == ClaimVerdict.UNKNOWN
                 && evidence.filter(it -> !(it.verdict() instanceof Verdict.HoldsWithin))
                         .isPresent();
@@ -59,15 +59,18 @@ public record ClaimFinding(
 
     /// This, or what was known before, when that says more of the same within the same bounds.
     ///
-    /// @param now what this was found of
-    ClaimFinding atLeast(ClaimFinding before, Subject now) {
-        boolean less = outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_ASKED;
-        return less && before.evidence.filter(it -> it.subject().alike(now)).isPresent()
+    /// @param subject what this was found of
+    ClaimFinding orEarlierResult(ClaimFinding before, Subject subject) {
+        boolean undecided = outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_CHECKED;
+        return undecided
+                        && before.evidence
+                                .filter(it -> it.subject().hasSameInstance(subject))
+                                .isPresent()
                 ? before
                 : this;
     }
 
-    private static ClaimFinding ofBehaviours(ClaimResult result, Evidence evidence) {
+    private static ClaimFinding ofLivenessClaim(ClaimResult result, Evidence evidence) {
         var outcome =
                 switch (result.answer()) {
                     case LivenessVerdict.Holds _ ->
@@ -91,20 +94,22 @@ public record ClaimFinding(
                     case HOLDS, REACHED -> ReportLine.Style.GOOD;
                     case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> ReportLine.Style.BAD;
                     case VACUOUS -> ReportLine.Style.CAUTION;
-                    case UNKNOWN, NOT_ASKED -> ReportLine.Style.TEXT;
+                    case UNKNOWN, NOT_CHECKED -> ReportLine.Style.TEXT;
                 };
         var lines = new ArrayList<>(List.of(ReportLine.of(style, detail)));
         evidence.ifPresent(it -> {
             var subject = it.subject();
             lines.addAll(
                     ReportLine.of(
-                            subject, subject.document(it.found()).claim(claim), subject.command()));
-            if (it.together() > 1) {
+                            subject,
+                            subject.document(it.result()).claim(claim),
+                            subject.command()));
+            if (it.claimCount() > 1) {
                 lines.add(
                         ReportLine.of(
                                 ReportLine.Style.QUIET,
                                 "%d claims were checked together, in %s."
-                                        .formatted(it.together(), Words.duration(it.time()))));
+                                        .formatted(it.claimCount(), Words.duration(it.time()))));
             }
         });
         return lines;
@@ -115,8 +120,8 @@ public record ClaimFinding(
         return new ClaimFinding(outcome, detail, result.tuples(), Optional.of(evidence));
     }
 
-    private static ClaimFinding ofStates(String claim, Evidence evidence) {
-        var report = evidence.found().report();
+    private static ClaimFinding ofSafetyClaim(String claim, Evidence evidence) {
+        var report = evidence.result().report();
         var kind = ClaimKind.of(evidence.subject().instance().model(), claim);
         var coverage =
                 report.coverage().claims().stream()
@@ -128,7 +133,7 @@ public record ClaimFinding(
         }
         return switch (report.verdict()) {
             case Verdict.Violated(var name, var _, var _, var _)
-                    when name.equals(claim) || evidence.found().broken().contains(claim) ->
+                    when name.equals(claim) || evidence.result().broken().contains(claim) ->
                     of(
                             ClaimVerdict.VIOLATED,
                             "The search found a counterexample.",
@@ -142,14 +147,14 @@ public record ClaimFinding(
                             evidence);
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     evidence.exploredAll() && kind.mustBeAsked()
-                            ? explored(coverage, evidence)
+                            ? ofCompleteSearch(coverage, evidence)
                             : of(
                                     ClaimVerdict.UNKNOWN,
                                     "Undecided: " + VerdictSentence.cause(limit) + ".",
                                     coverage,
                                     evidence);
-            case Verdict.Failed(var mistake, var _) ->
-                    of(ClaimVerdict.UNKNOWN, mistake.what() + ".", coverage, evidence);
+            case Verdict.Failed(var error, var _) ->
+                    of(ClaimVerdict.UNKNOWN, error.what() + ".", coverage, evidence);
             case Verdict.Violated _, Verdict.Deadlock _ ->
                     of(
                             ClaimVerdict.UNKNOWN,
@@ -158,7 +163,7 @@ public record ClaimFinding(
                             evidence);
             case Verdict.Holds _, Verdict.Unreached _, Verdict.NotLive _, Verdict.BrokenLink _ ->
                     kind.mustBeAsked()
-                            ? explored(coverage, evidence)
+                            ? ofCompleteSearch(coverage, evidence)
                             : of(
                                     ClaimVerdict.UNKNOWN,
                                     "The search did not decide this claim.",
@@ -168,15 +173,15 @@ public record ClaimFinding(
     }
 
     /// Every state was explored, and the claim was false of none.
-    private static ClaimFinding explored(ClaimCoverage coverage, Evidence evidence) {
-        var idle = idle(coverage);
+    private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, Evidence evidence) {
+        var vacuousPremises = vacuousPremises(coverage);
         if (coverage.tuples() == 0) {
             var detail =
                     "The claim was never evaluated: no explored state has values for its"
                             + " parameters.";
             return of(ClaimVerdict.VACUOUS, detail, coverage, evidence);
         }
-        if (!idle.isEmpty() && idle.size() == coverage.premises().size()) {
+        if (!vacuousPremises.isEmpty() && vacuousPremises.size() == coverage.premises().size()) {
             return of(
                     ClaimVerdict.VACUOUS,
                     "None of the claim's premises is ever true.",
@@ -184,22 +189,22 @@ public record ClaimFinding(
                     evidence);
         }
         var constraints =
-                evidence.found().report().remarks().edge().leftOut().stream()
+                evidence.result().report().remarks().edge().leftOut().stream()
                         .map(Edge.LeftOut::constraint)
                         .toList();
-        var within =
+        var constraintText =
                 constraints.isEmpty()
                         ? ""
                         : " and constraints (" + String.join(", ", constraints) + ")";
         return of(
                 ClaimVerdict.HOLDS,
-                "No state within the bounds" + within + " violates this claim.",
+                "No state within the bounds" + constraintText + " violates this claim.",
                 coverage,
                 evidence);
     }
 
     /// The parts whose premise was never true.
-    static List<String> idle(ClaimCoverage coverage) {
+    static List<String> vacuousPremises(ClaimCoverage coverage) {
         return coverage.premises().entrySet().stream()
                 .filter(part -> part.getValue() == 0)
                 .map(part -> part.getKey())

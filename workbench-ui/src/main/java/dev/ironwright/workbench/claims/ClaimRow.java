@@ -18,11 +18,11 @@ public record ClaimRow(
         return finding.evidence().map(it -> Words.duration(it.time())).orElse("");
     }
 
-    ClaimRow with(ClaimFinding other) {
+    ClaimRow withFinding(ClaimFinding other) {
         return new ClaimRow(name, kind, doc, other, false);
     }
 
-    ClaimRow atWork(boolean now) {
-        return new ClaimRow(name, kind, doc, finding, now);
+    ClaimRow withWorking(boolean isWorking) {
+        return new ClaimRow(name, kind, doc, finding, isWorking);
     }
 }

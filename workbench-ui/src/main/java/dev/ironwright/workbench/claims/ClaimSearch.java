@@ -32,9 +32,13 @@ final class ClaimSearch {
     }
 
     /// Starts one, and tells how it ended; the one before has ended.
-    void start(Subject subject, Consumer<Evidence> ended, Consumer<Throwable> broke) {
+    void start(Subject subject, Consumer<Evidence> onDone, Consumer<Throwable> onFailure) {
         progress.set("");
-        job.start((control, news) -> searched(subject, control, news), this::tell, ended, broke);
+        job.start(
+                (control, progress) -> runSearch(subject, control, progress),
+                this::showProgress,
+                onDone,
+                onFailure);
     }
 
     /// Ends the search soon. What it says then is what it found by then.
@@ -42,13 +46,14 @@ final class ClaimSearch {
         job.control().stop();
     }
 
-    private Evidence searched(Subject subject, Control control, Consumer<Progress.Snapshot> news) {
+    private Evidence runSearch(
+            Subject subject, Control control, Consumer<Progress.Snapshot> progress) {
         long start = System.nanoTime();
-        var found = check.check(subject.request(), control, BackgroundJob.snapshots(news));
+        var found = check.check(subject.request(), control, BackgroundJob.snapshots(progress));
         return new Evidence(subject, found, Duration.ofNanos(System.nanoTime() - start));
     }
 
-    private void tell(Progress.Snapshot snapshot) {
+    private void showProgress(Progress.Snapshot snapshot) {
         progress.set(Words.count(snapshot.census().distinct()) + " states");
     }
 }

@@ -9,29 +9,29 @@ public enum ClaimVerdict {
     NOT_REACHED("not reached"),
     VACUOUS("vacuous"),
     UNKNOWN("unknown"),
-    NOT_ASKED("not checked");
+    NOT_CHECKED("not checked");
 
-    private final String word;
+    private final String label;
 
-    ClaimVerdict(String word) {
-        this.word = word;
+    ClaimVerdict(String label) {
+        this.label = label;
     }
 
     /// It in a word or two.
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 
     /// True when something is wrong.
-    public boolean bad() {
+    public boolean isFailure() {
         return switch (this) {
             case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> true;
-            case HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_ASKED -> false;
+            case HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_CHECKED -> false;
         };
     }
 
     /// True when the claim is true, and says something.
-    public boolean good() {
+    public boolean isSuccess() {
         return this == HOLDS || this == REACHED;
     }
 }

@@ -28,42 +28,42 @@ public final class ClaimsPage extends StackPane {
     private final ClaimsPageViewModel model;
     private final ClaimsTable table;
 
-    /// @param open shows a trace
+    /// @param openTrace shows a trace
     /// @param induction what the second tab shows
     /// @param lemmas the content of the third tab
     /// @param buttons over the list
     public ClaimsPage(
             ClaimsPageViewModel model,
-            Consumer<DisplayedTrace> open,
+            Consumer<DisplayedTrace> openTrace,
             Node induction,
             Node lemmas,
             Button... buttons) {
         this.model = model;
         table = new ClaimsTable(model);
         getStyleClass().add("claims-page");
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.CHECK_SQUARE,
                         "No claims to check",
                         "Open a model to list its invariants, refinements, goals and"
                                 + " liveness properties.");
-        var left = new VBox(head(buttons), progress(), remark(), table);
+        var left = new VBox(header(buttons), progressBar(), warningLabel(), table);
         VBox.setVgrow(table, Priority.ALWAYS);
         left.setMinWidth(420);
         var tabs =
                 new TabPane(
-                        new Tab("Why", new WhyView(model, open)),
+                        new Tab("Why", new WhyView(model, openTrace)),
                         new Tab("Induction", induction),
                         new Tab("Lemmas", lemmas));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "claim-tabs");
         tabs.setMinWidth(320);
         var split = new SplitPane(left, tabs);
-        Panes.startPositions(split, 0.52);
-        getChildren().addAll(split, none);
+        Panes.setInitialDividers(split, 0.52);
+        getChildren().addAll(split, placeholder);
         model.rowsProperty()
                 .subscribe(rows -> {
-                    Panes.show(none, rows.isEmpty());
+                    Panes.show(placeholder, rows.isEmpty());
                     Panes.show(split, !rows.isEmpty());
                 });
     }
@@ -73,37 +73,37 @@ public final class ClaimsPage extends StackPane {
         table.requestFocus();
     }
 
-    private static HBox head(Button... buttons) {
-        var head = new HBox(Panes.heading("Claims"), Panes.spacer());
-        head.getChildren().addAll(buttons);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+    private static HBox header(Button... buttons) {
+        var header = new HBox(Panes.heading("Claims"), Panes.spacer());
+        header.getChildren().addAll(buttons);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
-    private HBox progress() {
-        var turning = new ProgressIndicator();
-        turning.setMaxSize(16, 16);
-        var words = new Label();
-        words.textProperty().bind(model.doing());
-        words.setId("claims-progress");
+    private HBox progressBar() {
+        var spinner = new ProgressIndicator();
+        spinner.setMaxSize(16, 16);
+        var progressLabel = new Label();
+        progressLabel.textProperty().bind(model.status());
+        progressLabel.setId("claims-progress");
         var cancel = Buttons.link("Cancel", model::cancel);
         cancel.setId("cancel-claims");
-        var line = new HBox(8, turning, words, Panes.spacer(), cancel);
+        var line = new HBox(8, spinner, progressLabel, Panes.spacer(), cancel);
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("claims-progress");
-        model.doing().subscribe(text -> Panes.show(line, !text.isEmpty()));
+        model.status().subscribe(text -> Panes.show(line, !text.isEmpty()));
         return line;
     }
 
-    private Label remark() {
-        var remark = new Label();
-        remark.setWrapText(true);
-        remark.setMinHeight(USE_PREF_SIZE);
-        remark.setMaxWidth(Double.MAX_VALUE);
-        remark.getStyleClass().add("claims-remark");
-        remark.textProperty().bind(model.remarkProperty());
-        model.remarkProperty().subscribe(text -> Panes.show(remark, !text.isEmpty()));
-        return remark;
+    private Label warningLabel() {
+        var warningLabel = new Label();
+        warningLabel.setWrapText(true);
+        warningLabel.setMinHeight(USE_PREF_SIZE);
+        warningLabel.setMaxWidth(Double.MAX_VALUE);
+        warningLabel.getStyleClass().add("claims-remark");
+        warningLabel.textProperty().bind(model.warningProperty());
+        model.warningProperty().subscribe(text -> Panes.show(warningLabel, !text.isEmpty()));
+        return warningLabel;
     }
 }

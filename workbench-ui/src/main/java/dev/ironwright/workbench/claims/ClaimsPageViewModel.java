@@ -39,16 +39,16 @@ public final class ClaimsPageViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<String>> selected =
             new SimpleObjectProperty<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<ReportLine>> why =
+    private final ReadOnlyObjectWrapper<List<ReportLine>> explanation =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Task>> task =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyStringWrapper remark = new ReadOnlyStringWrapper("");
-    private final StringBinding doing;
+    private final ReadOnlyStringWrapper warning = new ReadOnlyStringWrapper("");
+    private final StringBinding status;
     private final BooleanBinding working =
             Bindings.createBooleanBinding(() -> task.get().isPresent(), task);
-    private final Queue<Task> waiting = new ArrayDeque<>();
-    private Optional<Loaded> shown = Optional.empty();
+    private final Queue<Task> pendingTasks = new ArrayDeque<>();
+    private Optional<Loaded> currentModel = Optional.empty();
     private final BackgroundJob<Void> job;
 
     /// A set of claims to check in one search.
@@ -58,7 +58,7 @@ public final class ClaimsPageViewModel {
             claims = List.copyOf(claims);
         }
 
-        private String words() {
+        private String label() {
             return claims.size() == 1 ? claims.getFirst() : claims.size() + " claims together";
         }
     }
@@ -69,8 +69,8 @@ public final class ClaimsPageViewModel {
         search = new ClaimSearch(services.check(), threads);
         induction = new InductionViewModel(threads);
         inference = new InferenceViewModel(threads);
-        doing = Bindings.createStringBinding(this::words, task, search.progressProperty());
-        selected.subscribe(_ -> explain());
+        status = Bindings.createStringBinding(this::statusText, task, search.progressProperty());
+        selected.subscribe(_ -> updateExplanation());
     }
 
     /// One for each claim that is found true or false, by kind.
@@ -84,18 +84,18 @@ public final class ClaimsPageViewModel {
     }
 
     /// Why the selected claim is as it is.
-    public ReadOnlyObjectProperty<List<ReportLine>> whyProperty() {
-        return why.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<ReportLine>> explanationProperty() {
+        return explanation.getReadOnlyProperty();
     }
 
     /// What is being checked, and how far it is; empty when nothing is.
-    public StringBinding doing() {
-        return doing;
+    public StringBinding status() {
+        return status;
     }
 
     /// A warning that the results are outdated, or an empty string.
-    public ReadOnlyStringProperty remarkProperty() {
-        return remark.getReadOnlyProperty();
+    public ReadOnlyStringProperty warningProperty() {
+        return warning.getReadOnlyProperty();
     }
 
     /// True while claims are checked.
@@ -111,8 +111,8 @@ public final class ClaimsPageViewModel {
         return inference;
     }
 
-    private static boolean isWrong(ClaimRow row) {
-        return row.finding().outcome().bad();
+    private static boolean hasFailed(ClaimRow row) {
+        return row.finding().outcome().isFailure();
     }
 
     public Optional<ClaimRow> selectedRow() {
@@ -121,12 +121,12 @@ public final class ClaimsPageViewModel {
 
     /// Lists the claims of a model; what was found of another, or before an edit, is forgotten.
     public void show(Loaded model) {
-        if (shown.filter(model::equals).isPresent()) {
+        if (currentModel.filter(model::equals).isPresent()) {
             return;
         }
         cancel();
-        shown = Optional.of(model);
-        remark.set("");
+        currentModel = Optional.of(model);
+        warning.set("");
         rows.set(
                 model.model().claims().stream()
                         .map(claim -> unchecked(model, claim))
@@ -136,7 +136,7 @@ public final class ClaimsPageViewModel {
         selected.set(rows.get().stream().findFirst().map(ClaimRow::name));
         induction.show(model);
         inference.show(model);
-        explain();
+        updateExplanation();
     }
 
     private static ClaimRow unchecked(Loaded model, ClaimType claim) {
@@ -150,105 +150,110 @@ public final class ClaimsPageViewModel {
 
     public void clear() {
         cancel();
-        shown = Optional.empty();
+        currentModel = Optional.empty();
         rows.set(List.of());
         induction.clear();
         inference.clear();
         selected.set(Optional.empty());
-        remark.set("");
+        warning.set("");
     }
 
     /// Notes that bounds, options or text are no longer those of what is listed.
-    public void outdate() {
+    public void markOutdated() {
         if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
-            remark.set("These results predate your last changes. Check the claims again.");
+            warning.set("These results predate your last changes. Check the claims again.");
         }
     }
 
     /// Updates all claims from a completed search.
-    public void learn(Subject subject, LivenessReport found) {
-        if (shown.filter(subject.model()::equals).isPresent()) {
-            remark.set("");
+    public void applyResult(Subject subject, LivenessReport found) {
+        if (currentModel.filter(subject.model()::equals).isPresent()) {
+            warning.set("");
             var evidence = new Evidence(subject, found, found.report().census().elapsed());
-            each(row ->
-                    row.with(
-                            ClaimFinding.of(row.name(), evidence).atLeast(row.finding(), subject)));
-            if (selectedRow().filter(ClaimsPageViewModel::isWrong).isEmpty()) {
+            updateRows(row ->
+                    row.withFinding(
+                            ClaimFinding.of(row.name(), evidence)
+                                    .orEarlierResult(row.finding(), subject)));
+            if (selectedRow().filter(ClaimsPageViewModel::hasFailed).isEmpty()) {
                 rows.get().stream()
-                        .filter(ClaimsPageViewModel::isWrong)
+                        .filter(ClaimsPageViewModel::hasFailed)
                         .findFirst()
                         .ifPresent(row -> selected.set(Optional.of(row.name())));
             }
-            explain();
+            updateExplanation();
         }
     }
 
     /// Checks claims in one search, and then those alone that it leaves open because something
     /// else ended it. A limit that cut it would cut the others as well.
     ///
-    /// @param alone a search for each of the claims
-    public void check(Task together, List<Task> alone) {
+    /// @param individual a search for each of the claims
+    public void check(Task combined, List<Task> individual) {
         if (!working.get()) {
-            remark.set("");
-            waiting.clear();
-            waiting.add(together);
-            waiting.addAll(alone);
-            next();
+            warning.set("");
+            pendingTasks.clear();
+            pendingTasks.add(combined);
+            pendingTasks.addAll(individual);
+            startNextTask();
         }
     }
 
     /// Stops checking. What is not known by then stays so.
     public void cancel() {
-        waiting.clear();
+        pendingTasks.clear();
         search.cancel();
     }
 
-    private String words() {
+    private String statusText() {
         return task.get()
-                .map(now -> (now.words() + "  " + search.progressProperty().get()).strip())
+                .map(running -> (running.label() + "  " + search.progressProperty().get()).strip())
                 .orElse("");
     }
 
-    private void next() {
-        task.set(Optional.ofNullable(waiting.poll()));
+    private void startNextTask() {
+        task.set(Optional.ofNullable(pendingTasks.poll()));
         var claims = task.get().map(Task::claims).orElse(List.of());
-        each(row -> row.atWork(claims.contains(row.name())));
+        updateRows(row -> row.withWorking(claims.contains(row.name())));
         task.get()
-                .ifPresent(now ->
+                .ifPresent(running ->
                         search.start(
-                                now.subject(),
-                                evidence -> ended(now, evidence),
-                                thrown -> broke(now, thrown)));
+                                running.subject(),
+                                evidence -> onTaskDone(running, evidence),
+                                thrown -> onTaskFailed(running, thrown)));
     }
 
-    private void ended(Task done, Evidence evidence) {
-        if (shown.filter(done.subject().model()::equals).isPresent()) {
-            put(done, claim -> ClaimFinding.of(claim, evidence));
+    private void onTaskDone(Task finished, Evidence evidence) {
+        if (currentModel.filter(finished.subject().model()::equals).isPresent()) {
+            storeFindings(finished, claim -> ClaimFinding.of(claim, evidence));
         }
-        waiting.removeIf(later -> later.claims().stream().noneMatch(this::open));
-        next();
+        pendingTasks.removeIf(later -> later.claims().stream().noneMatch(this::needsOwnSearch));
+        startNextTask();
     }
 
-    private boolean open(String claim) {
-        return row(claim).filter(row -> row.finding().open()).isPresent();
+    private boolean needsOwnSearch(String claim) {
+        return row(claim).filter(row -> row.finding().needsOwnSearch()).isPresent();
     }
 
-    private void broke(Task done, Throwable thrown) {
+    private void onTaskFailed(Task finished, Throwable thrown) {
         var detail = "An internal error ended the check. See the notice above for details.";
-        put(done, _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
-        waiting.clear();
+        storeFindings(
+                finished, _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
+        pendingTasks.clear();
         threads.failed().accept(thrown);
-        next();
+        startNextTask();
     }
 
-    private void put(Task done, Function<String, ClaimFinding> finding) {
-        each(row -> done.claims().contains(row.name()) ? row.with(finding.apply(row.name())) : row);
-        if (selected.get().filter(done.claims()::contains).isPresent()) {
-            explain();
+    private void storeFindings(Task finished, Function<String, ClaimFinding> finding) {
+        updateRows(row ->
+                finished.claims().contains(row.name())
+                        ? row.withFinding(finding.apply(row.name()))
+                        : row);
+        if (selected.get().filter(finished.claims()::contains).isPresent()) {
+            updateExplanation();
         }
     }
 
-    private void each(UnaryOperator<ClaimRow> change) {
+    private void updateRows(UnaryOperator<ClaimRow> change) {
         rows.set(rows.get().stream().map(change).toList());
     }
 
@@ -256,10 +261,11 @@ public final class ClaimsPageViewModel {
         return rows.get().stream().filter(row -> row.name().equals(claim)).findFirst();
     }
 
-    private void explain() {
-        why.set(List.of());
-        job.drop();
+    private void updateExplanation() {
+        explanation.set(List.of());
+        job.discard();
         selectedRow()
-                .ifPresent(row -> job.start(() -> row.finding().explain(row.name()), why::set));
+                .ifPresent(row ->
+                        job.start(() -> row.finding().explain(row.name()), explanation::set));
     }
 }

@@ -23,13 +23,13 @@ import java.util.function.Function;
 /// A table of the model's claims and their verdicts.
 final class ClaimsTable extends TableView<ClaimRow> {
 
-    private boolean filling;
+    private boolean updating;
 
     ClaimsTable(ClaimsPageViewModel model) {
         getStyleClass().addAll(Styles.DENSE, "claims-table");
         setAccessibleText("Claims");
         setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        var verdict = column("Verdict", 116, 150, row -> row.finding().outcome().word());
+        var verdict = column("Verdict", 116, 150, row -> row.finding().outcome().label());
         verdict.setCellFactory(_ -> new VerdictCell());
         getColumns()
                 .setAll(
@@ -37,18 +37,18 @@ final class ClaimsTable extends TableView<ClaimRow> {
                                 column("Claim", 150, 4000, ClaimRow::name),
                                 column("Kind", 112, 130, row -> row.kind().word()),
                                 verdict,
-                                numbers(
+                                numberColumn(
                                         "Tuples",
                                         "Number of argument tuples for which the claim"
                                                 + " was evaluated",
                                         ClaimRow::tuples),
-                                numbers("Time", "Duration of the search", ClaimRow::time)));
-        model.rowsProperty().subscribe(rows -> fill(rows, model));
-        model.selectedProperty().subscribe(this::follow);
+                                numberColumn("Time", "Duration of the search", ClaimRow::time)));
+        model.rowsProperty().subscribe(rows -> showRows(rows, model));
+        model.selectedProperty().subscribe(this::selectRow);
         getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(row -> {
-                    if (!filling) {
+                    if (!updating) {
                         Optional.ofNullable(row)
                                 .ifPresent(
                                         it -> model.selectedProperty().set(Optional.of(it.name())));
@@ -56,8 +56,8 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 });
     }
 
-    private void fill(List<ClaimRow> rows, ClaimsPageViewModel model) {
-        filling = true;
+    private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
+        updating = true;
         if (rows.size() == getItems().size()) {
             // In place, so that neither the selection nor what is in sight moves.
             for (int i = 0; i < rows.size(); i++) {
@@ -68,11 +68,11 @@ final class ClaimsTable extends TableView<ClaimRow> {
         } else {
             getItems().setAll(rows);
         }
-        filling = false;
-        follow(model.selectedProperty().get());
+        updating = false;
+        selectRow(model.selectedProperty().get());
     }
 
-    private void follow(Optional<String> name) {
+    private void selectRow(Optional<String> name) {
         for (int i = 0; i < getItems().size(); i++) {
             if (name.filter(getItems().get(i).name()::equals).isPresent()) {
                 getSelectionModel().select(i);
@@ -81,18 +81,18 @@ final class ClaimsTable extends TableView<ClaimRow> {
     }
 
     private static TableColumn<ClaimRow, ClaimRow> column(
-            String title, double least, double most, Function<ClaimRow, String> text) {
+            String title, double minWidth, double maxWidth, Function<ClaimRow, String> text) {
         var column = new TableColumn<ClaimRow, ClaimRow>(title);
         column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
-        column.setMinWidth(least);
-        column.setMaxWidth(most);
+        column.setMinWidth(minWidth);
+        column.setMaxWidth(maxWidth);
         column.setSortable(false);
         column.setReorderable(false);
         column.setCellFactory(_ -> new Cell(text, Pos.CENTER_LEFT));
         return column;
     }
 
-    private static TableColumn<ClaimRow, ClaimRow> numbers(
+    private static TableColumn<ClaimRow, ClaimRow> numberColumn(
             String title, String tip, Function<ClaimRow, String> text) {
         var column = column(title, 76, 110, text);
         column.getStyleClass().add("numbers");
@@ -130,14 +130,14 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 setGraphic(null);
                 return;
             }
-            setText(row.working() ? "checking" : row.finding().outcome().word());
-            setGraphic(row.working() ? turning() : icon(row.finding().outcome()));
+            setText(row.working() ? "checking" : row.finding().outcome().label());
+            setGraphic(row.working() ? spinner() : icon(row.finding().outcome()));
         }
 
-        private static Node turning() {
-            var turning = new ProgressIndicator();
-            turning.setMaxSize(13, 13);
-            return turning;
+        private static Node spinner() {
+            var spinner = new ProgressIndicator();
+            spinner.setMaxSize(13, 13);
+            return spinner;
         }
 
         private static Node icon(ClaimVerdict outcome) {
@@ -145,7 +145,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
                 case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");
                 case VACUOUS, UNKNOWN -> Icons.of(Feather.ALERT_TRIANGLE, "icon-caution");
-                case NOT_ASKED -> Icons.of(Feather.CIRCLE, "icon-quiet");
+                case NOT_CHECKED -> Icons.of(Feather.CIRCLE, "icon-quiet");
             };
         }
     }

@@ -12,19 +12,19 @@ import java.util.Optional;
 /// The search result on which a claim's verdict is based.
 ///
 /// @param time the duration of the search, including liveness checking
-public record Evidence(Subject subject, LivenessReport found, Duration time) {
+public record Evidence(Subject subject, LivenessReport result, Duration time) {
 
     Verdict verdict() {
-        return found.report().verdict();
+        return result.report().verdict();
     }
 
     /// Returns whether the safety search completed, which liveness checking requires.
     boolean exploredAll() {
-        return found.report().exploredAll() || !found.claims().isEmpty();
+        return result.report().exploredAll() || !result.claims().isEmpty();
     }
 
     /// Returns the number of claims checked in this search.
-    long together() {
+    long claimCount() {
         var model = subject.instance().model();
         return model.claims().stream()
                 .filter(claim -> ClaimKind.of(model, claim.name()).mayBeLeftOut())
@@ -32,12 +32,12 @@ public record Evidence(Subject subject, LivenessReport found, Duration time) {
     }
 
     /// Returns the result of a liveness claim, if it was checked.
-    public Optional<ClaimResult> decided(String claim) {
-        return found.claims().stream().filter(it -> it.claim().equals(claim)).findFirst();
+    public Optional<ClaimResult> livenessResult(String claim) {
+        return result.claims().stream().filter(it -> it.claim().equals(claim)).findFirst();
     }
 
     /// Returns whether the claim applies within the bounds.
-    public boolean asks(String claim) {
+    public boolean includesClaim(String claim) {
         return subject.instance().model().claim(claim).isPresent();
     }
 }

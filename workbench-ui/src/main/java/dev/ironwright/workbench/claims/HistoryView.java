@@ -17,24 +17,25 @@ import java.util.List;
 /// operation.
 final class HistoryView extends ScrollPane {
 
-    private static final double LEAST = 18;
+    private static final double MIN_COLUMN_WIDTH = 18;
 
     private final GridPane grid = new GridPane(0, 4);
-    private final NoOrder why;
+    private final NoOrder history;
 
-    HistoryView(NoOrder why) {
-        this.why = why;
+    HistoryView(NoOrder history) {
+        this.history = history;
         grid.getStyleClass().add("history");
         grid.getColumnConstraints().add(new ColumnConstraints(USE_PREF_SIZE, -1, USE_PREF_SIZE));
-        for (int i = 0; i <= why.events().size(); i++) {
-            grid.getColumnConstraints().add(new ColumnConstraints(LEAST, -1, Double.MAX_VALUE));
+        for (int i = 0; i <= history.events().size(); i++) {
+            grid.getColumnConstraints()
+                    .add(new ColumnConstraints(MIN_COLUMN_WIDTH, -1, Double.MAX_VALUE));
         }
-        for (int client = 0; client < why.clients(); client++) {
+        for (int client = 0; client < history.clients(); client++) {
             var name = new Label("client " + client);
             name.setMinWidth(USE_PREF_SIZE);
             name.getStyleClass().add("history-client");
             grid.add(name, 0, client);
-            lane(client);
+            addLane(client);
         }
         setContent(grid);
         setHbarPolicy(ScrollBarPolicy.AS_NEEDED);
@@ -43,23 +44,28 @@ final class HistoryView extends ScrollPane {
         getStyleClass().add("history-scroll");
     }
 
-    private void lane(int client) {
-        var events = why.events();
+    private void addLane(int client) {
+        var events = history.events();
         for (int i = 0; i < events.size(); i++) {
-            if (events.get(i).client() == client && events.get(i) instanceof Event.Invoked begun) {
-                int end = returnOf(events, i);
+            if (events.get(i).client() == client
+                    && events.get(i) instanceof Event.Invoked invocation) {
+                int end = returnIndex(events, i);
                 if (end == events.size()) {
-                    bar(ValueText.call(begun.call()), i, end, "history-open");
+                    addBar(ValueText.call(invocation.call()), i, end, "history-open");
                 } else {
                     var returned = (Event.Returned) events.get(end);
-                    bar(text(returned), i, end, end == why.explained() ? "history-stuck" : "");
+                    addBar(
+                            text(returned),
+                            i,
+                            end,
+                            end == history.explained() ? "history-stuck" : "");
                 }
             }
         }
     }
 
     /// Where the operation ends that begins there; after the last event when it does not.
-    private static int returnOf(List<Event> events, int begin) {
+    private static int returnIndex(List<Event> events, int begin) {
         int end = begin + 1;
         while (end < events.size() && events.get(end).client() != events.get(begin).client()) {
             end++;
@@ -67,16 +73,16 @@ final class HistoryView extends ScrollPane {
         return end;
     }
 
-    private void bar(String text, int begin, int end, String look) {
+    private void addBar(String text, int begin, int end, String styleClass) {
         var bar = new Label(text);
         bar.setMaxWidth(Double.MAX_VALUE);
         bar.setMinWidth(USE_PREF_SIZE);
         bar.setTooltip(Buttons.tooltip(text));
         bar.getStyleClass().add("history-bar");
-        if (!look.isEmpty()) {
-            bar.getStyleClass().add(look);
+        if (!styleClass.isEmpty()) {
+            bar.getStyleClass().add(styleClass);
         }
-        int lane = why.events().get(begin).client();
+        int lane = history.events().get(begin).client();
         grid.add(bar, begin + 1, lane, end - begin + 1, 1);
     }
 

@@ -34,24 +34,25 @@ import java.util.function.Consumer;
 /// counterexamples.
 public final class InductionView extends ScrollPane {
 
-    private static final String SHOWN = "cell-shown";
+    private static final String SELECTED_CELL = "cell-shown";
 
     private final FlowPane choices = new FlowPane(12, 6);
-    private final VBox answer = new VBox(6);
-    private final VBox reasons = new VBox(6);
+    private final VBox resultBox = new VBox(6);
+    private final VBox detailsBox = new VBox(6);
     private final Map<Consecution, Button> buttons = new HashMap<>();
-    private final Consumer<DisplayedTrace> open;
+    private final Consumer<DisplayedTrace> openTrace;
 
-    /// @param decide asks it of what is open
-    /// @param open shows a trace
-    public InductionView(InductionViewModel model, Runnable decide, Consumer<DisplayedTrace> open) {
-        this.open = open;
+    /// @param runCheck asks it of what is open
+    /// @param openTrace shows a trace
+    public InductionView(
+            InductionViewModel model, Runnable runCheck, Consumer<DisplayedTrace> openTrace) {
+        this.openTrace = openTrace;
         var run =
                 Buttons.labelled(
                         Feather.PLAY,
                         "Check",
                         "Check whether the selected invariants are inductive",
-                        decide);
+                        runCheck);
         run.setId("decide-induction");
         run.disableProperty().bind(model.working());
         var cancel =
@@ -59,23 +60,24 @@ public final class InductionView extends ScrollPane {
                         Feather.SQUARE, "Cancel", "Stop the induction check", model::cancel);
         cancel.setId("cancel-induction");
         cancel.disableProperty().bind(model.working().not());
-        var all =
+        var content =
                 new VBox(
                         8,
                         Panes.heading("Are these invariants jointly inductive?"),
                         choices,
                         new HBox(8, run, cancel),
-                        answer,
-                        reasons);
-        all.getStyleClass().add("why");
-        setContent(all);
+                        resultBox,
+                        detailsBox);
+        content.getStyleClass().add("why");
+        setContent(content);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
-        model.conjunctsProperty().subscribe(offered -> offer(choices, offered, "conjunct-"));
-        model.stateProperty().subscribe(this::tell);
+        model.conjunctsProperty()
+                .subscribe(conjuncts -> showConjuncts(choices, conjuncts, "conjunct-"));
+        model.stateProperty().subscribe(this::showState);
     }
 
-    static void offer(FlowPane choices, List<Conjunct> conjuncts, String idPrefix) {
+    static void showConjuncts(FlowPane choices, List<Conjunct> conjuncts, String idPrefix) {
         choices.getChildren().setAll(conjuncts.stream().map(it -> box(it, idPrefix)).toList());
         if (conjuncts.isEmpty()) {
             choices.getChildren().add(text("The model has no state invariants.", "quiet"));
@@ -89,27 +91,32 @@ public final class InductionView extends ScrollPane {
         return box;
     }
 
-    private void tell(State state) {
-        reasons.getChildren().clear();
+    private void showState(State state) {
+        detailsBox.getChildren().clear();
         switch (state) {
             case State.Idle _ ->
-                    answer.getChildren()
+                    resultBox
+                            .getChildren()
                             .setAll(
                                     text(
                                             "Checks that every step preserves the selected"
                                                     + " invariants from any type-correct state,"
                                                     + " including unreachable ones.",
                                             "quiet"));
-            case State.Working(var what) -> answer.getChildren().setAll(text(what, "quiet"));
-            case State.Refused(var why) -> answer.getChildren().setAll(text(why, "why-text"));
+            case State.Working(var progress) ->
+                    resultBox.getChildren().setAll(text(progress, "quiet"));
+            case State.Failed(var reason) ->
+                    resultBox.getChildren().setAll(text(reason, "why-text"));
             case State.Done(var subject, var report) -> {
                 var summary = new InductionDocument(report).summary();
-                answer.getChildren()
+                resultBox
+                        .getChildren()
                         .setAll(
                                 ReportLine.of(subject, summary).stream()
-                                        .map(line -> new ReportLineView(line, open))
+                                        .map(line -> new ReportLineView(line, openTrace))
                                         .toList());
-                answer.getChildren()
+                resultBox
+                        .getChildren()
                         .addAll(text(subject.command(), "why-code"), matrix(subject, report));
                 report.matrix().stream()
                         .filter(each -> each.answer() instanceof InductionAnswer.Broken)
@@ -157,15 +164,16 @@ public final class InductionView extends ScrollPane {
 
     /// Marks the cell, and says why it is as it is.
     private void show(Subject subject, InductionReport report, Consecution cell) {
-        buttons.forEach((each, button) -> button.getStyleClass().remove(SHOWN));
-        Optional.ofNullable(buttons.get(cell)).ifPresent(it -> it.getStyleClass().add(SHOWN));
+        buttons.forEach((each, button) -> button.getStyleClass().remove(SELECTED_CELL));
+        Optional.ofNullable(buttons.get(cell))
+                .ifPresent(it -> it.getStyleClass().add(SELECTED_CELL));
         show(ReportLine.of(subject, new InductionDocument(report).cell(cell)));
     }
 
     private void show(List<ReportLine> lines) {
         var views = new ArrayList<ReportLineView>();
-        lines.forEach(line -> views.add(new ReportLineView(line, open)));
-        reasons.getChildren().setAll(views);
+        lines.forEach(line -> views.add(new ReportLineView(line, openTrace)));
+        detailsBox.getChildren().setAll(views);
     }
 
     static Label text(String text, String styleClass) {

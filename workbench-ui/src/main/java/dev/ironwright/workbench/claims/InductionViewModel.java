@@ -42,14 +42,14 @@ public final class InductionViewModel {
         /// No check has been started.
         record Idle() implements State {}
 
-        /// The check is running; `what` describes its progress.
-        record Working(String what) implements State {}
+        /// The check is running; `progress` describes its progress.
+        record Working(String progress) implements State {}
 
         /// The check finished or reached a limit.
         record Done(Subject subject, InductionReport report) implements State {}
 
         /// The check could not run, for the given reason.
-        record Refused(String why) implements State {}
+        record Failed(String reason) implements State {}
     }
 
     public InductionViewModel(Threads threads) {
@@ -84,7 +84,7 @@ public final class InductionViewModel {
     }
 
     void clear() {
-        job.drop();
+        job.discard();
         conjuncts.set(List.of());
         state.set(new State.Idle());
     }
@@ -99,26 +99,26 @@ public final class InductionViewModel {
     }
 
     /// Those to name on the command line; none when all are chosen.
-    public List<String> command() {
+    public List<String> commandLineInvariants() {
         return chosen().size() == conjuncts.get().size() ? List.of() : chosen();
     }
 
     /// Decides whether what is chosen is inductive within the bounds of the subject.
-    public void decide(Subject subject) {
+    public void check(Subject subject) {
         if (working.get()) {
             return;
         }
         if (chosen().isEmpty()) {
-            state.set(new State.Refused("Select at least one invariant."));
+            state.set(new State.Failed("Select at least one invariant."));
             return;
         }
-        var question = question(subject);
+        var inductionCheck = createCheck(subject);
         state.set(new State.Working("preparing"));
         job.start(
-                question::run,
-                words -> state.set(new State.Working(words)),
+                inductionCheck::run,
+                progress -> state.set(new State.Working(progress)),
                 report -> state.set(new State.Done(subject, report)),
-                thrown -> state.set(new State.Refused(reason(thrown, threads))));
+                thrown -> state.set(new State.Failed(reportFailure(thrown, threads))));
     }
 
     /// Leaves undecided what is not decided yet.
@@ -126,22 +126,23 @@ public final class InductionViewModel {
         job.control().stop();
     }
 
-    private InductionCheck question(Subject subject) {
-        var there =
+    private InductionCheck createCheck(Subject subject) {
+        var applicable =
                 chosen().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
-        return new InductionCheck(subject.instance(), there, List.of(), limited(subject.plan()));
+        return new InductionCheck(
+                subject.instance(), applicable, List.of(), withDefaultLimits(subject.plan()));
     }
 
     /// Applies the default limits of `induct` and `infer`.
-    static Plan limited(Plan plan) {
+    static Plan withDefaultLimits(Plan plan) {
         return plan.withMaxStates(Math.min(plan.maxStates(), InductionCheck.MAX_STATES))
                 .withMaxTime(InductionLimits.DEFAULT.time());
     }
 
     /// Returns the message of a failure, and reports it as an internal error if it is one.
-    static String reason(Throwable thrown, Threads threads) {
+    static String reportFailure(Throwable thrown, Threads threads) {
         if (!(thrown instanceof InductionException || thrown instanceof MistakeException)) {
             threads.failed().accept(thrown);
         }

@@ -26,22 +26,22 @@ import java.util.function.Consumer;
 /// them into the model.
 public final class InferenceView extends ScrollPane {
     private final FlowPane choices = new FlowPane(12, 6);
-    private final VBox answer = new VBox(6);
-    private final Consumer<DisplayedTrace> open;
+    private final VBox resultBox = new VBox(6);
+    private final Consumer<DisplayedTrace> openTrace;
     private final Button insert;
     private final ObservableBooleanValue editable;
 
     /// @param infer starts an inference for the open model
     /// @param insertLemmas adds the inferred lemmas to the model's source
     /// @param editable whether the model's source can be changed
-    /// @param open shows a trace
+    /// @param openTrace shows a trace
     public InferenceView(
             InferenceViewModel model,
             Runnable infer,
             Runnable insertLemmas,
             ObservableBooleanValue editable,
-            Consumer<DisplayedTrace> open) {
-        this.open = open;
+            Consumer<DisplayedTrace> openTrace) {
+        this.openTrace = openTrace;
         this.editable = editable;
         var run =
                 Buttons.labelled(
@@ -68,33 +68,34 @@ public final class InferenceView extends ScrollPane {
                                 () -> model.lemmas().isEmpty() || !editable.get(),
                                 model.stateProperty(),
                                 editable));
-        var all =
+        var content =
                 new VBox(
                         8,
                         Panes.heading("Which lemmas make these invariants inductive?"),
                         choices,
                         new FlowPane(8, 6, run, cancel, insert),
-                        answer);
-        all.getStyleClass().add("why");
-        setContent(all);
+                        resultBox);
+        content.getStyleClass().add("why");
+        setContent(content);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
         model.propertiesProperty()
-                .subscribe(offered -> InductionView.offer(choices, offered, "property-"));
+                .subscribe(
+                        conjuncts -> InductionView.showConjuncts(choices, conjuncts, "property-"));
         model.stateProperty().subscribe(this::show);
     }
 
     private void show(State state) {
-        answer.getChildren().clear();
+        resultBox.getChildren().clear();
         switch (state) {
             case State.Idle _ ->
-                    note(
+                    addText(
                             "Searches for short lemmas that hold in explored states and exclude"
                                     + " every counterexample to induction. Invariants that are not"
                                     + " selected are ignored.",
                             "quiet");
-            case State.Working(var progress) -> note(progress, "quiet");
-            case State.Refused(var why) -> note(why, "why-text");
+            case State.Working(var progress) -> addText(progress, "quiet");
+            case State.Failed(var reason) -> addText(reason, "why-text");
             case State.Done(var subject, var result) -> showResult(subject, result);
         }
     }
@@ -102,9 +103,9 @@ public final class InferenceView extends ScrollPane {
     private void showResult(Subject subject, InferenceResult result) {
         var document = new InferenceDocument(result);
         var summary = lines(subject, document.summary());
-        answer.getChildren().add(summary.getFirst());
+        resultBox.getChildren().add(summary.getFirst());
         if (!result.lemmas().isEmpty() && !editable.get()) {
-            note(
+            addText(
                     "To insert the lemmas into a built-in protocol, first save a copy on the Model"
                             + " page.",
                     "quiet");
@@ -118,19 +119,19 @@ public final class InferenceView extends ScrollPane {
             pane.setMinWidth(0);
             pane.setExpanded(lemma.equals(result.lemmas().getFirst()));
             pane.getStyleClass().addAll("lemma", "dense");
-            answer.getChildren().add(pane);
+            resultBox.getChildren().add(pane);
         }
-        answer.getChildren().addAll(summary.subList(1, summary.size()));
-        note(subject.command(), "why-code");
+        resultBox.getChildren().addAll(summary.subList(1, summary.size()));
+        addText(subject.command(), "why-code");
     }
 
     private List<ReportLineView> lines(Subject subject, Document document) {
         return ReportLine.of(subject, document).stream()
-                .map(line -> new ReportLineView(line, open))
+                .map(line -> new ReportLineView(line, openTrace))
                 .toList();
     }
 
-    private void note(String text, String styleClass) {
-        answer.getChildren().add(InductionView.text(text, styleClass));
+    private void addText(String text, String styleClass) {
+        resultBox.getChildren().add(InductionView.text(text, styleClass));
     }
 }

@@ -38,7 +38,7 @@ public final class InferenceViewModel {
         record Done(Subject subject, InferenceResult result) implements State {}
 
         /// The inference could not run, or its lemmas could not be inserted.
-        record Refused(String why) implements State {}
+        record Failed(String reason) implements State {}
     }
 
     public InferenceViewModel(Threads threads) {
@@ -65,7 +65,7 @@ public final class InferenceViewModel {
     }
 
     void clear() {
-        job.drop();
+        job.discard();
         properties.set(List.of());
         state.set(new State.Idle());
     }
@@ -89,7 +89,7 @@ public final class InferenceViewModel {
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
         if (names.isEmpty()) {
-            refuse("Select at least one invariant.");
+            showError("Select at least one invariant.");
             return;
         }
         var check =
@@ -97,17 +97,17 @@ public final class InferenceViewModel {
                         subject.model(),
                         subject.instance(),
                         names,
-                        InductionViewModel.limited(subject.plan()));
+                        InductionViewModel.withDefaultLimits(subject.plan()));
         state.set(new State.Working("preparing"));
         job.start(
                 check::run,
-                words -> state.set(new State.Working(words)),
+                progress -> state.set(new State.Working(progress)),
                 result -> state.set(new State.Done(subject, result)),
-                thrown -> refuse(InductionViewModel.reason(thrown, threads)));
+                thrown -> showError(InductionViewModel.reportFailure(thrown, threads)));
     }
 
-    public void refuse(String why) {
-        state.set(new State.Refused(why));
+    public void showError(String reason) {
+        state.set(new State.Failed(reason));
     }
 
     /// Stops the inference, keeping the best result so far.

@@ -35,7 +35,7 @@ public record ReportLine(
     }
 
     /// A line with a trace to open.
-    public static ReportLine opening(String text, DisplayedTrace trace) {
+    public static ReportLine withTrace(String text, DisplayedTrace trace) {
         return new ReportLine(Style.TEXT, text, Optional.of(trace), Optional.empty());
     }
 
@@ -47,7 +47,8 @@ public record ReportLine(
         for (var block : document.body()) {
             switch (block) {
                 case Block.Heading(var text) -> lines.add(of(Style.HEADING, text));
-                case Block.Text(var mood, var _, var text) -> lines.add(of(style(mood), text));
+                case Block.Text(var severity, var _, var text) ->
+                        lines.add(of(style(severity), text));
                 case Block.Items(var label, var items) ->
                         lines.add(
                                 of(
@@ -56,17 +57,17 @@ public record ReportLine(
                                                 + String.join(" · ", items)));
                 case Block.Code code -> lines.add(of(Style.CODE, code.text()));
                 case Block.Steps(var text, var _, var trace) ->
-                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                        lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
                 case Block.TraceLink(var _, var text, var trace) ->
-                        lines.add(opening(text, DisplayedTrace.of(subject, trace)));
+                        lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
                 case Block.Table _, Block.History _ ->
                         lines.add(
                                 new ReportLine(
                                         Style.CODE,
-                                        plain(block),
+                                        plainText(block),
                                         Optional.empty(),
                                         Optional.of(block)));
-                case Block.ModelError _ -> lines.add(of(Style.CODE, plain(block)));
+                case Block.ModelError _ -> lines.add(of(Style.CODE, plainText(block)));
                 case Block.Gap _ -> {}
             }
         }
@@ -83,12 +84,12 @@ public record ReportLine(
                                 new Block.Code(Severity.NEUTRAL, 1, command))));
     }
 
-    private static String plain(Block block) {
+    private static String plainText(Block block) {
         return String.join("\n", DocumentText.PLAIN.lines(block));
     }
 
-    private static Style style(Severity mood) {
-        return switch (mood) {
+    private static Style style(Severity severity) {
+        return switch (severity) {
             case GOOD -> Style.GOOD;
             case BAD -> Style.BAD;
             case CAUTION -> Style.CAUTION;

@@ -24,14 +24,14 @@ import java.util.function.Consumer;
 /// Renders one report line, with a button that opens its trace if it has one.
 public final class ReportLineView extends HBox {
 
-    private static final int UNWRAPPED_CELL = 24;
+    private static final int MAX_UNWRAPPED_CELL_LENGTH = 24;
 
-    /// @param open shows its trace
-    public ReportLineView(ReportLine reason, Consumer<DisplayedTrace> open) {
+    /// @param openTrace shows its trace
+    public ReportLineView(ReportLine line, Consumer<DisplayedTrace> openTrace) {
         setSpacing(8);
         setAlignment(Pos.TOP_LEFT);
-        if (reason.figure().isPresent()) {
-            var block = reason.figure().get();
+        if (line.figure().isPresent()) {
+            var block = line.figure().get();
             Node figure =
                     block instanceof Block.History(var history)
                             ? new HistoryView(history)
@@ -40,34 +40,34 @@ public final class ReportLineView extends HBox {
             getChildren().add(figure);
             return;
         }
-        switch (reason.style()) {
+        switch (line.style()) {
             case HEADING -> {
-                var heading = text(reason, "heading");
+                var heading = text(line, "heading");
                 heading.getStyleClass().add("why-heading");
                 getChildren().add(heading);
             }
-            case TEXT -> getChildren().add(text(reason, "why-text"));
+            case TEXT -> getChildren().add(text(line, "why-text"));
             case GOOD ->
                     getChildren()
                             .addAll(
-                                    sign(Icons.of(Feather.CHECK, "icon-good")),
-                                    text(reason, "why-text"));
+                                    iconHolder(Icons.of(Feather.CHECK, "icon-good")),
+                                    text(line, "why-text"));
             case BAD ->
                     getChildren()
                             .addAll(
-                                    sign(Icons.of(Feather.X, "icon-bad")),
-                                    text(reason, "why-text"));
+                                    iconHolder(Icons.of(Feather.X, "icon-bad")),
+                                    text(line, "why-text"));
             case CAUTION ->
                     getChildren()
                             .addAll(
-                                    sign(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
-                                    text(reason, "why-text"));
-            case QUIET -> getChildren().add(text(reason, "quiet"));
-            case CODE -> getChildren().add(text(reason, "why-code"));
+                                    iconHolder(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
+                                    text(line, "why-text"));
+            case QUIET -> getChildren().add(text(line, "quiet"));
+            case CODE -> getChildren().add(text(line, "why-code"));
         }
-        reason.trace()
+        line.trace()
                 .ifPresent(trace -> {
-                    var button = Buttons.link("Open the trace", () -> open.accept(trace));
+                    var button = Buttons.link("Open the trace", () -> openTrace.accept(trace));
                     button.getStyleClass().add("open-trace");
                     setAlignment(Pos.CENTER_LEFT);
                     getChildren().addAll(Panes.spacer(), button);
@@ -82,7 +82,7 @@ public final class ReportLineView extends HBox {
                         text(
                                 ReportLine.of(ReportLine.Style.TEXT, cell.text()),
                                 row == 0 ? "quiet" : cellStyle(cell.mood()));
-                if (cell.text().length() <= UNWRAPPED_CELL) {
+                if (cell.text().length() <= MAX_UNWRAPPED_CELL_LENGTH) {
                     label.setMinWidth(USE_PREF_SIZE);
                 }
                 grid.addRow(row, label);
@@ -91,8 +91,8 @@ public final class ReportLineView extends HBox {
         return grid;
     }
 
-    static String cellStyle(Severity mood) {
-        return switch (mood) {
+    static String cellStyle(Severity severity) {
+        return switch (severity) {
             case GOOD -> "cell-good";
             case BAD -> "cell-bad";
             case CAUTION -> "cell-caution";
@@ -100,20 +100,20 @@ public final class ReportLineView extends HBox {
         };
     }
 
-    private static Label text(ReportLine reason, String styleClass) {
-        var label = new Label(reason.text());
+    private static Label text(ReportLine line, String styleClass) {
+        var label = new Label(line.text());
         label.getStyleClass().add(styleClass);
         label.setWrapText(true);
         label.setMinHeight(USE_PREF_SIZE);
         label.setMaxWidth(Double.MAX_VALUE);
         var copy = new MenuItem("Copy");
-        copy.setOnAction(_ -> CopyField.copy(reason.text()));
+        copy.setOnAction(_ -> CopyField.copy(line.text()));
         label.setContextMenu(new ContextMenu(copy));
         HBox.setHgrow(label, Priority.ALWAYS);
         return label;
     }
 
-    private static Node sign(Node icon) {
+    private static Node iconHolder(Node icon) {
         var holder = new HBox(icon);
         holder.setMinWidth(USE_PREF_SIZE);
         holder.setMaxHeight(USE_PREF_SIZE);

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 final class WhyView extends ScrollPane {
 
     private final VBox lines = new VBox();
-    private final Consumer<DisplayedTrace> open;
+    private final Consumer<DisplayedTrace> openTrace;
 
-    WhyView(ClaimsPageViewModel model, Consumer<DisplayedTrace> open) {
-        this.open = open;
+    WhyView(ClaimsPageViewModel model, Consumer<DisplayedTrace> openTrace) {
+        this.openTrace = openTrace;
         var name = new Label();
         name.getStyleClass().add("why-name");
         name.setWrapText(true);
@@ -28,24 +28,24 @@ final class WhyView extends ScrollPane {
         doc.setWrapText(true);
         doc.setMinHeight(USE_PREF_SIZE);
         lines.getStyleClass().add("why-lines");
-        var all = new VBox(6, name, doc, lines);
-        all.getStyleClass().add("why");
-        setContent(all);
+        var content = new VBox(6, name, doc, lines);
+        content.getStyleClass().add("why");
+        setContent(content);
         setFitToWidth(true);
         getStyleClass().add("why-scroll");
-        model.selectedProperty().subscribe(_ -> tell(model.selectedRow(), name, doc));
-        model.whyProperty().subscribe(this::fill);
+        model.selectedProperty().subscribe(_ -> showHeading(model.selectedRow(), name, doc));
+        model.explanationProperty().subscribe(this::showLines);
     }
 
-    private static void tell(Optional<ClaimRow> row, Label name, Label doc) {
+    private static void showHeading(Optional<ClaimRow> row, Label name, Label doc) {
         name.setText(row.map(it -> it.name() + " · " + it.kind().word()).orElse(""));
         doc.setText(row.map(ClaimRow::doc).orElse(""));
         Panes.show(doc, !doc.getText().isEmpty());
     }
 
-    private void fill(List<ReportLine> reasons) {
+    private void showLines(List<ReportLine> explanation) {
         lines.getChildren()
-                .setAll(reasons.stream().map(it -> new ReportLineView(it, open)).toList());
+                .setAll(explanation.stream().map(it -> new ReportLineView(it, openTrace)).toList());
         setVvalue(0);
     }
 }

@@ -24,7 +24,7 @@ import java.util.List;
 /// latency.
 final class ClientsView extends VBox {
 
-    private static final List<Integer> CLIENTS = List.of(0, 1, 4, 16, 64, 256);
+    private static final List<Integer> CLIENT_COUNTS = List.of(0, 1, 4, 16, 64, 256);
 
     ClientsView(ClusterViewModel model) {
         getStyleClass().add("clients");
@@ -32,32 +32,34 @@ final class ClientsView extends VBox {
         request.setId("request");
         request.setPromptText("Request");
         request.textProperty().bindBidirectional(model.requestProperty());
-        request.setOnAction(_ -> model.ask());
+        request.setOnAction(_ -> model.sendRequest());
         HBox.setHgrow(request, Priority.ALWAYS);
-        var ask =
-                Buttons.labelled(Feather.SEND, "Send", "Send the request once (Enter)", model::ask);
-        ask.setId("ask");
-        ask.getStyleClass().add(Styles.ACCENT);
-        var asking = new HBox(8, request, ask);
-        asking.setAlignment(Pos.CENTER_LEFT);
-        var answers = new ListView<String>();
-        answers.setId("answers");
-        answers.getStyleClass().addAll(Styles.DENSE, "answers");
-        answers.setPlaceholder(new Label("Responses appear here."));
-        model.answersProperty().subscribe(lines -> answers.getItems().setAll(lines));
-        VBox.setVgrow(answers, Priority.ALWAYS);
-        getChildren().addAll(head(), asking, load(model), figures(model), answers);
-        disableProperty().bind(model.askable().not());
+        var sendButton =
+                Buttons.labelled(
+                        Feather.SEND, "Send", "Send the request once (Enter)", model::sendRequest);
+        sendButton.setId("ask");
+        sendButton.getStyleClass().add(Styles.ACCENT);
+        var requestRow = new HBox(8, request, sendButton);
+        requestRow.setAlignment(Pos.CENTER_LEFT);
+        var responses = new ListView<String>();
+        responses.setId("answers");
+        responses.getStyleClass().addAll(Styles.DENSE, "answers");
+        responses.setPlaceholder(new Label("Responses appear here."));
+        model.responsesProperty().subscribe(lines -> responses.getItems().setAll(lines));
+        VBox.setVgrow(responses, Priority.ALWAYS);
+        getChildren()
+                .addAll(header(), requestRow, loadControls(model), trafficLabel(model), responses);
+        disableProperty().bind(model.acceptsRequests().not());
     }
 
-    private static HBox head() {
-        var head = new HBox(Panes.heading("Clients"));
-        head.setAlignment(Pos.CENTER_LEFT);
-        return head;
+    private static HBox header() {
+        var header = new HBox(Panes.heading("Clients"));
+        header.setAlignment(Pos.CENTER_LEFT);
+        return header;
     }
 
-    private static HBox load(ClusterViewModel model) {
-        var count = new ComboBox<Integer>(FXCollections.observableList(CLIENTS));
+    private static HBox loadControls(ClusterViewModel model) {
+        var count = new ComboBox<Integer>(FXCollections.observableList(CLIENT_COUNTS));
         count.setId("clients-count");
         count.setAccessibleText("Number of load-generating clients");
         count.valueProperty().bindBidirectional(model.clientsProperty().asObject());
@@ -66,25 +68,26 @@ final class ClientsView extends VBox {
         return row;
     }
 
-    private static Label figures(ClusterViewModel model) {
-        var figures = new Label();
-        figures.setId("traffic");
-        figures.getStyleClass().add("traffic");
-        figures.textProperty()
+    private static Label trafficLabel(ClusterViewModel model) {
+        var trafficLabel = new Label();
+        trafficLabel.setId("traffic");
+        trafficLabel.getStyleClass().add("traffic");
+        trafficLabel
+                .textProperty()
                 .bind(
                         Bindings.createStringBinding(
                                 () -> {
-                                    var seen = model.trafficProperty().get();
-                                    if (seen.requestsPerSecond() == 0) {
+                                    var traffic = model.trafficProperty().get();
+                                    if (traffic.requestsPerSecond() == 0) {
                                         return "No client load.";
                                     }
                                     return "%,d requests/s, p50 %.2f ms, p99 %.2f ms"
                                             .formatted(
-                                                    seen.requestsPerSecond(),
-                                                    seen.p50Millis(),
-                                                    seen.p99Millis());
+                                                    traffic.requestsPerSecond(),
+                                                    traffic.p50Millis(),
+                                                    traffic.p99Millis());
                                 },
                                 model.trafficProperty()));
-        return figures;
+        return trafficLabel;
     }
 }

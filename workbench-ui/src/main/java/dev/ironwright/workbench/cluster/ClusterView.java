@@ -30,22 +30,22 @@ import java.util.function.Consumer;
 /// The Cluster page, which shows the model's generated servers, their clients and their steps.
 public final class ClusterView extends StackPane {
 
-    private static final Duration LOOK_EVERY = Duration.millis(500);
+    private static final Duration POLL_INTERVAL = Duration.millis(500);
 
     private final ClusterViewModel model;
 
     /// @param explore goes on by hand from the selected step
-    /// @param opening opens a trace
+    /// @param openTrace opens a trace
     /// @param buttons over the servers
     public ClusterView(
             ClusterViewModel model,
             ObservableValue<Palette> palette,
             Command explore,
-            Consumer<DisplayedTrace> opening,
+            Consumer<DisplayedTrace> openTrace,
             Button... buttons) {
         this.model = model;
         getStyleClass().add("cluster-page");
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.SERVER,
                         "No cluster is running",
@@ -56,16 +56,16 @@ public final class ClusterView extends StackPane {
         servers.setOrientation(Orientation.VERTICAL);
         servers.setDividerPositions(0.65);
         servers.setMinWidth(300);
-        var steps = new StepsPane(model.steps(), palette, explore, opening);
+        var steps = new StepsPane(model.steps(), palette, explore, openTrace);
         steps.setMinWidth(360);
         var split = new SplitPane(servers, steps);
-        var body = new StackPane(split, none);
+        var body = new StackPane(split, placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().add(new VBox(head(buttons), progress(), problem(), body));
+        getChildren().add(new VBox(header(buttons), progressBar(), problemLabel(), body));
         // Externally started servers cannot be controlled.
         model.serversProperty()
-                .subscribe(all -> {
-                    if (all.isEmpty()) {
+                .subscribe(current -> {
+                    if (current.isEmpty()) {
                         split.getItems().remove(servers);
                     } else if (!split.getItems().contains(servers)) {
                         split.getItems().addFirst(servers);
@@ -74,18 +74,18 @@ public final class ClusterView extends StackPane {
                 });
         model.phaseProperty()
                 .subscribe(phase -> {
-                    Panes.show(none, phase == Phase.NONE || phase == Phase.STARTING);
-                    Panes.show(split, phase == Phase.RUNNING || phase == Phase.ENDING);
+                    Panes.show(placeholder, phase == Phase.NONE || phase == Phase.STARTING);
+                    Panes.show(split, phase == Phase.RUNNING || phase == Phase.STOPPING);
                 });
-        var looking = new Timeline(new KeyFrame(LOOK_EVERY, _ -> model.look()));
-        looking.setCycleCount(Animation.INDEFINITE);
+        var poller = new Timeline(new KeyFrame(POLL_INTERVAL, _ -> model.poll()));
+        poller.setCycleCount(Animation.INDEFINITE);
         // A running animation keeps JavaFX busy even when hidden.
         Runnable playWhenNeeded =
                 () -> {
                     if (isVisible() && model.phaseProperty().get() == Phase.RUNNING) {
-                        looking.play();
+                        poller.play();
                     } else {
-                        looking.stop();
+                        poller.stop();
                     }
                 };
         visibleProperty().subscribe(playWhenNeeded);
@@ -93,45 +93,45 @@ public final class ClusterView extends StackPane {
         playWhenNeeded.run();
     }
 
-    private HBox head(Button... buttons) {
+    private HBox header(Button... buttons) {
         var title = Panes.heading("Cluster");
         model.titleProperty()
                 .subscribe(
                         name -> title.setText(name.isEmpty() ? "Cluster" : "Cluster of " + name));
-        var head = new HBox(title, Panes.spacer());
-        head.getChildren().addAll(buttons);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+        var header = new HBox(title, Panes.spacer());
+        header.getChildren().addAll(buttons);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
-    private HBox progress() {
-        var turning = new ProgressIndicator();
-        turning.setMaxSize(16, 16);
-        var words = new Label();
-        var line = new HBox(8, turning, words);
+    private HBox progressBar() {
+        var spinner = new ProgressIndicator();
+        spinner.setMaxSize(16, 16);
+        var progressLabel = new Label();
+        var line = new HBox(8, spinner, progressLabel);
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("claims-progress");
         model.phaseProperty()
                 .subscribe(phase -> {
-                    words.setText(
-                            phase == Phase.ENDING
+                    progressLabel.setText(
+                            phase == Phase.STOPPING
                                     ? "Stopping the servers…"
                                     : "Generating, compiling and starting the servers…");
-                    Panes.show(line, phase == Phase.STARTING || phase == Phase.ENDING);
+                    Panes.show(line, phase == Phase.STARTING || phase == Phase.STOPPING);
                 });
         return line;
     }
 
-    private Label problem() {
-        var problem = new Label();
-        problem.setId("cluster-problem");
-        problem.setWrapText(true);
-        problem.setMinHeight(USE_PREF_SIZE);
-        problem.setMaxWidth(Double.MAX_VALUE);
-        problem.getStyleClass().add("claims-remark");
-        problem.textProperty().bind(model.problemProperty());
-        model.problemProperty().subscribe(text -> Panes.show(problem, !text.isEmpty()));
-        return problem;
+    private Label problemLabel() {
+        var problemLabel = new Label();
+        problemLabel.setId("cluster-problem");
+        problemLabel.setWrapText(true);
+        problemLabel.setMinHeight(USE_PREF_SIZE);
+        problemLabel.setMaxWidth(Double.MAX_VALUE);
+        problemLabel.getStyleClass().add("claims-remark");
+        problemLabel.textProperty().bind(model.problemProperty());
+        model.problemProperty().subscribe(text -> Panes.show(problemLabel, !text.isEmpty()));
+        return problemLabel;
     }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Starts and stops a local cluster, sends it requests and polls its servers' status.
 public final class ClusterViewModel {
 
-    private static final int MOST_ANSWERS = 200;
+    private static final int MAX_RESPONSES = 200;
 
     private final ServerCluster.Starter starter;
     private final Threads threads;
@@ -37,26 +37,26 @@ public final class ClusterViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Traffic> traffic =
             new ReadOnlyObjectWrapper<>(new Traffic(0, 0, 0));
-    private final ReadOnlyObjectWrapper<List<String>> answers =
+    private final ReadOnlyObjectWrapper<List<String>> responses =
             new ReadOnlyObjectWrapper<>(List.of());
     private final StringProperty request = new SimpleStringProperty("increment");
     private final IntegerProperty clients = new SimpleIntegerProperty();
     private Optional<ServerCluster> cluster = Optional.empty();
-    private boolean looking;
+    private boolean polling;
 
     /// The lifecycle phase of the cluster.
     public enum Phase {
         NONE,
         STARTING,
         RUNNING,
-        ENDING
+        STOPPING
     }
 
     public ClusterViewModel(ServerCluster.Starter starter, Threads threads) {
         this.starter = starter;
         this.threads = threads;
         steps = new StepsViewModel(threads);
-        clients.subscribe(this::load);
+        clients.subscribe(this::setLoad);
     }
 
     public ReadOnlyObjectProperty<Phase> phaseProperty() {
@@ -82,8 +82,8 @@ public final class ClusterViewModel {
     }
 
     /// What was asked by hand and answered, the last first.
-    public ReadOnlyObjectProperty<List<String>> answersProperty() {
-        return answers.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<String>> responsesProperty() {
+        return responses.getReadOnlyProperty();
     }
 
     public StringProperty requestProperty() {
@@ -109,7 +109,7 @@ public final class ClusterViewModel {
     }
 
     /// True when the servers can be asked something.
-    public BooleanBinding askable() {
+    public BooleanBinding acceptsRequests() {
         return Bindings.createBooleanBinding(
                 () -> cluster.filter(ServerCluster::servesClients).isPresent(), phase);
     }
@@ -124,50 +124,50 @@ public final class ClusterViewModel {
         open(subject, () -> starter.follow(subject.model(), subject.instance(), folder));
     }
 
-    private void open(Subject subject, Threads.Task<ServerCluster> opening) {
+    private void open(Subject subject, Threads.Task<ServerCluster> connect) {
         if (phase.get() != Phase.NONE) {
             return;
         }
         problem.set("");
-        answers.set(List.of());
+        responses.set(List.of());
         title.set(subject.spec());
         steps.begin(subject);
         phase.set(Phase.STARTING);
-        threads.ask(
-                opening,
-                this::started,
+        threads.submit(
+                connect,
+                this::onStarted,
                 thrown -> {
                     problem.set(String.valueOf(thrown.getMessage()));
                     phase.set(Phase.NONE);
                 });
     }
 
-    private void started(ServerCluster now) {
-        cluster = Optional.of(now);
-        if (phase.get() == Phase.ENDING) {
-            end();
+    private void onStarted(ServerCluster startedCluster) {
+        cluster = Optional.of(startedCluster);
+        if (phase.get() == Phase.STOPPING) {
+            stop();
             return;
         }
         phase.set(Phase.RUNNING);
-        look();
+        poll();
     }
 
     /// Ends all servers.
-    public void end() {
+    public void stop() {
         if (phase.get() == Phase.NONE) {
             return;
         }
-        phase.set(Phase.ENDING);
+        phase.set(Phase.STOPPING);
         cluster.ifPresent(it ->
-                threads.ask(
+                threads.submit(
                         () -> {
                             it.close();
                             return it;
                         },
-                        _ -> ended()));
+                        _ -> onStopped()));
     }
 
-    private void ended() {
+    private void onStopped() {
         cluster = Optional.empty();
         servers.set(List.of());
         traffic.set(new Traffic(0, 0, 0));
@@ -182,39 +182,39 @@ public final class ClusterViewModel {
     }
 
     /// Polls the servers, unless a poll is already in progress.
-    public void look() {
-        if (looking || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
+    public void poll() {
+        if (polling || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
             return;
         }
-        looking = true;
-        var asked = cluster.orElseThrow();
-        threads.ask(
-                asked::followed,
+        polling = true;
+        var polled = cluster.orElseThrow();
+        threads.submit(
+                polled::conformance,
                 followed ->
-                        followed.filter(_ -> cluster.filter(asked::equals).isPresent())
+                        followed.filter(_ -> cluster.filter(polled::equals).isPresent())
                                 .ifPresent(steps::show),
                 steps::fail);
-        threads.ask(
-                () -> new Seen(asked.servers(), asked.traffic()),
-                seen -> {
-                    looking = false;
+        threads.submit(
+                () -> new ClusterStatus(polled.servers(), polled.traffic()),
+                status -> {
+                    polling = false;
                     if (phase.get() == Phase.RUNNING) {
-                        servers.set(seen.servers());
-                        traffic.set(seen.traffic());
+                        servers.set(status.servers());
+                        traffic.set(status.traffic());
                     }
                 },
                 thrown -> {
-                    looking = false;
+                    polling = false;
                     threads.failed().accept(thrown);
                 });
     }
 
-    private record Seen(List<Server> servers, Traffic traffic) {}
+    private record ClusterStatus(List<Server> servers, Traffic traffic) {}
 
     /// Stops a server that runs, and starts one that does not.
     public void toggle(Server server) {
         cluster.ifPresent(it ->
-                threads.ask(
+                threads.submit(
                         () -> {
                             if (server.running()) {
                                 it.stop(server.name());
@@ -223,39 +223,42 @@ public final class ClusterViewModel {
                             }
                             return server;
                         },
-                        _ -> look()));
+                        _ -> poll()));
     }
 
     /// Sends the request once.
-    public void ask() {
+    public void sendRequest() {
         var text = request.get();
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         cluster.filter(ServerCluster::servesClients)
                 .ifPresent(it ->
-                        threads.ask(
-                                () -> it.ask(text).get(),
-                                answer -> tell(text, answer, begin),
+                        threads.submit(
+                                () -> it.send(text).get(),
+                                response -> logResponse(text, response, startNanos),
                                 thrown ->
-                                        tell(
+                                        logResponse(
                                                 text,
                                                 "request failed: " + thrown.getMessage(),
-                                                begin)));
+                                                startNanos)));
     }
 
-    private void tell(String text, String answer, long begin) {
-        var all = new ArrayList<>(List.of(line(text, answer, System.nanoTime() - begin)));
-        answers.get().stream().limit(MOST_ANSWERS).forEach(all::add);
-        answers.set(List.copyOf(all));
+    private void logResponse(String text, String response, long startNanos) {
+        var lines =
+                new ArrayList<>(
+                        List.of(formatResponse(text, response, System.nanoTime() - startNanos)));
+        responses.get().stream().limit(MAX_RESPONSES).forEach(lines::add);
+        responses.set(List.copyOf(lines));
     }
 
-    private static String line(String text, String answer, long nanos) {
-        return "%s → %s   %.2f ms".formatted(text, answer, nanos / 1e6);
+    private static String formatResponse(String text, String response, long nanos) {
+        return "%s → %s   %.2f ms".formatted(text, response, nanos / 1e6);
     }
 
-    private void load(Number wanted) {
+    private void setLoad(Number clientCount) {
         var text = request.get();
         cluster.filter(ServerCluster::servesClients)
-                .ifPresent(
-                        it -> threads.background().execute(() -> it.load(wanted.intValue(), text)));
+                .ifPresent(it ->
+                        threads.background()
+                                .execute(() -> it.setLoad(clientCount.intValue(), text)));
     }
 }

@@ -23,26 +23,26 @@ import java.util.function.Consumer;
 /// a refresh cannot swallow a click.
 final class ServerRow extends HBox {
 
-    private final FontIcon light = Icons.of(Feather.CIRCLE);
+    private final FontIcon statusIcon = Icons.of(Feather.CIRCLE);
     private final Label memory = new Label();
     private final ToggleButton name;
     private final Button toggle;
     private Server server;
 
-    ServerRow(Server server, ToggleGroup shown, Consumer<Server> toggling) {
+    ServerRow(Server server, ToggleGroup selection, Consumer<Server> onToggle) {
         this.server = server;
-        name = new ToggleButton(server.name(), light);
+        name = new ToggleButton(server.name(), statusIcon);
         name.setId("show-" + server.name());
         name.setMnemonicParsing(false);
         name.setTooltip(Buttons.tooltip("Show this server's state"));
-        name.setToggleGroup(shown);
+        name.setToggleGroup(selection);
         name.setUserData(server.name());
         name.getStyleClass().addAll(Styles.FLAT, "server-name");
         toggle = Buttons.labelled(Feather.SQUARE, "Stop", "Kill or restart this server", () -> {});
         toggle.setId("toggle-" + server.name());
         toggle.setOnAction(_ -> {
             toggle.setDisable(true);
-            toggling.accept(this.server);
+            onToggle.accept(this.server);
         });
         memory.getStyleClass().add("badge-quiet");
         setAlignment(Pos.CENTER_LEFT);
@@ -52,22 +52,25 @@ final class ServerRow extends HBox {
     }
 
     /// Brings the row up to date.
-    void show(Server now) {
-        if (now.running() != server.running()) {
+    void show(Server updated) {
+        if (updated.running() != server.running()) {
             toggle.setDisable(false);
         }
-        server = now;
-        light.getStyleClass().setAll("ikonli-font-icon", now.running() ? "icon-good" : "icon-bad");
-        boolean starts = now.running() && !now.answers();
+        server = updated;
+        statusIcon
+                .getStyleClass()
+                .setAll("ikonli-font-icon", updated.running() ? "icon-good" : "icon-bad");
+        boolean starting = updated.running() && !updated.responsive();
         memory.setText(
-                !now.running()
+                !updated.running()
                         ? "stopped"
-                        : starts
+                        : starting
                                 ? "starting"
-                                : now.megabytes() == 0 ? "" : now.megabytes() + " MB");
-        name.setAccessibleText(now.name() + ", " + (now.running() ? "running" : "stopped"));
-        toggle.setText(now.running() ? "Stop" : "Start");
-        toggle.setAccessibleText(toggle.getText() + " " + now.name());
-        ((FontIcon) toggle.getGraphic()).setIconCode(now.running() ? Feather.SQUARE : Feather.PLAY);
+                                : updated.megabytes() == 0 ? "" : updated.megabytes() + " MB");
+        name.setAccessibleText(updated.name() + ", " + (updated.running() ? "running" : "stopped"));
+        toggle.setText(updated.running() ? "Stop" : "Start");
+        toggle.setAccessibleText(toggle.getText() + " " + updated.name());
+        ((FontIcon) toggle.getGraphic())
+                .setIconCode(updated.running() ? Feather.SQUARE : Feather.PLAY);
     }
 }

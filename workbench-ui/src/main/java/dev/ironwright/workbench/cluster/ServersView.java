@@ -20,26 +20,27 @@ final class ServersView extends VBox {
     private final ClusterViewModel model;
     private final VBox rows = new VBox();
     private final ReadOnlyStringWrapper name = new ReadOnlyStringWrapper("");
-    private final Label lastWords = new Label();
-    private final ToggleGroup chosen = new ToggleGroup();
-    private final Map<String, ServerRow> shown = new LinkedHashMap<>();
+    private final Label lastOutput = new Label();
+    private final ToggleGroup selection = new ToggleGroup();
+    private final Map<String, ServerRow> rowsByName = new LinkedHashMap<>();
 
     ServersView(ClusterViewModel model) {
         this.model = model;
         rows.getStyleClass().add("server-rows");
-        lastWords.setId("last-words");
-        lastWords.setWrapText(true);
-        lastWords.setMinHeight(USE_PREF_SIZE);
-        lastWords.getStyleClass().add("claims-remark");
+        lastOutput.setId("last-words");
+        lastOutput.setWrapText(true);
+        lastOutput.setMinHeight(USE_PREF_SIZE);
+        lastOutput.getStyleClass().add("claims-remark");
         var state = new StateView(model.steps().path(), name);
         VBox.setVgrow(state, Priority.ALWAYS);
-        getChildren().addAll(rows, lastWords, state);
+        getChildren().addAll(rows, lastOutput, state);
         model.serversProperty().subscribe(this::show);
-        model.steps().path().selectedProperty().subscribe(this::meet);
-        chosen.selectedToggleProperty()
-                .subscribe((before, now) -> {
+        model.steps().path().selectedProperty().subscribe(this::selectActingServer);
+        selection
+                .selectedToggleProperty()
+                .subscribe((before, selected) -> {
                     // One of them is always shown.
-                    if (now == null && before != null) {
+                    if (selected == null && before != null) {
                         before.setSelected(true);
                     }
                     show(model.serversProperty().get());
@@ -47,36 +48,36 @@ final class ServersView extends VBox {
     }
 
     /// Chooses the server that took the step at which the diagram stands still.
-    private void meet(Number step) {
+    private void selectActingServer(Number step) {
         var steps = model.steps().path().stepsProperty().get();
         if (!model.steps().liveProperty().get() && step.intValue() < steps.size()) {
             var host = steps.get(step.intValue()).host();
-            chosen.getToggles().stream()
+            selection.getToggles().stream()
                     .filter(toggle -> host.equals(toggle.getUserData()))
-                    .forEach(chosen::selectToggle);
+                    .forEach(selection::selectToggle);
         }
     }
 
     private void show(List<Server> servers) {
         var names = servers.stream().map(Server::name).toList();
-        if (!names.equals(List.copyOf(shown.keySet()))) {
-            shown.clear();
-            chosen.getToggles().clear();
-            servers.forEach(
-                    each -> shown.put(each.name(), new ServerRow(each, chosen, model::toggle)));
-            rows.getChildren().setAll(shown.values());
-            chosen.getToggles().stream().findFirst().ifPresent(chosen::selectToggle);
+        if (!names.equals(List.copyOf(rowsByName.keySet()))) {
+            rowsByName.clear();
+            selection.getToggles().clear();
+            servers.forEach(each ->
+                    rowsByName.put(each.name(), new ServerRow(each, selection, model::toggle)));
+            rows.getChildren().setAll(rowsByName.values());
+            selection.getToggles().stream().findFirst().ifPresent(selection::selectToggle);
         }
         for (var each : servers) {
-            var row = shown.get(each.name());
+            var row = rowsByName.get(each.name());
             if (row != null) {
                 row.show(each);
             }
-            var toggle = chosen.getSelectedToggle();
+            var toggle = selection.getSelectedToggle();
             if (toggle != null && each.name().equals(toggle.getUserData())) {
                 name.set(each.name());
-                lastWords.setText(each.running() ? "" : each.lastWords());
-                Panes.show(lastWords, !lastWords.getText().isEmpty());
+                lastOutput.setText(each.running() ? "" : each.lastOutput());
+                Panes.show(lastOutput, !lastOutput.getText().isEmpty());
             }
         }
     }

@@ -15,49 +15,51 @@ final class StepSummary {
         if (followed.isEmpty()) {
             return "Conformance checking begins when all servers have started.";
         }
-        var now = followed.get();
-        return now.wrong().map(wrong -> wrong(now, wrong)).orElseGet(() -> right(now));
+        var progress = followed.get();
+        return progress.failure()
+                .map(failure -> describeFailure(progress, failure))
+                .orElseGet(() -> describeConformance(progress));
     }
 
-    private static String wrong(FollowedSteps now, ConformanceResult answer) {
-        return switch (answer) {
-            case ConformanceResult.Agrees _ -> right(now);
-            case ConformanceResult.Differs(var _, var place, var what, var _) ->
+    private static String describeFailure(FollowedSteps progress, ConformanceResult result) {
+        return switch (result) {
+            case ConformanceResult.Agrees _ -> describeConformance(progress);
+            case ConformanceResult.Differs(var _, var logLocation, var difference, var _) ->
                     "After %,d steps, a server diverges from the model: %s%n%s"
-                            .formatted(now.steps(), what, place);
-            case ConformanceResult.Violated(var _, var place, var violation, var way) ->
+                            .formatted(progress.steps(), difference, logLocation);
+            case ConformanceResult.Violated(var _, var logLocation, var violation, var steps) ->
                     "After %,d steps, a claim is violated: %s%n%s"
                             .formatted(
-                                    now.steps(),
-                                    Calls.of(way.instance()).text(violation.tuple()),
-                                    place);
+                                    progress.steps(),
+                                    Calls.of(steps.instance()).text(violation.tuple()),
+                                    logLocation);
         };
     }
 
-    private static String right(FollowedSteps now) {
-        if (now.steps() == 0) {
+    private static String describeConformance(FollowedSteps progress) {
+        if (progress.steps() == 0) {
             return "No steps have been logged, so nothing has been checked.";
         }
-        var words = new StringBuilder();
-        words.append("%,d steps conform to the model. ".formatted(now.steps()));
-        if (now.asked() > 0 && now.claims() > 0) {
-            words.append(
+        var text = new StringBuilder();
+        text.append("%,d steps conform to the model. ".formatted(progress.steps()));
+        if (progress.checkedStates() > 0 && progress.claims() > 0) {
+            text.append(
                     "%s in %,d checked states. "
                             .formatted(
-                                    now.claims() == 1
+                                    progress.claims() == 1
                                             ? "1 claim held"
-                                            : now.claims() + " claims held",
-                                    now.asked()));
+                                            : progress.claims() + " claims held",
+                                    progress.checkedStates()));
         }
-        if (now.behind().toMinutes() > 9) {
-            words.append("More steps remain to be checked. ");
-        } else if (now.behind().toSeconds() > 0) {
-            words.append(
-                    "Checking is %,d s behind the servers. ".formatted(now.behind().toSeconds()));
+        if (progress.lag().toMinutes() > 9) {
+            text.append("More steps remain to be checked. ");
+        } else if (progress.lag().toSeconds() > 0) {
+            text.append(
+                    "Checking is %,d s behind the servers. ".formatted(progress.lag().toSeconds()));
         }
-        if (now.forgets()) {
-            words.append("The oldest packets have been discarded.");
+        if (progress.discardedPackets()) {
+            text.append("The oldest packets have been discarded.");
         }
-        return words.toString().strip();
+        return text.toString().strip();
     }
 }

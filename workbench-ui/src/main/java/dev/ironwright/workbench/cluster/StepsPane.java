@@ -38,45 +38,50 @@ final class StepsPane extends VBox {
     private final PathViewModel path;
 
     /// @param explore goes on by hand from the selected step
-    /// @param opening opens a trace
+    /// @param openTrace opens a trace
     StepsPane(
             StepsViewModel model,
             ObservableValue<Palette> palette,
             Command explore,
-            Consumer<DisplayedTrace> opening) {
+            Consumer<DisplayedTrace> openTrace) {
         this.model = model;
         path = model.path();
         getStyleClass().add("cluster-steps");
         var diagram = new SequenceView(path, palette);
         diagram.setId("cluster-sequence");
         diagram.setFocusTraversable(true);
-        diagram.addEventHandler(KeyEvent.KEY_PRESSED, this::walk);
+        diagram.addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
         VBox.setVgrow(diagram, Priority.ALWAYS);
-        getChildren().addAll(head(diagram, explore), verdict(opening), diagram, moment(diagram));
+        getChildren()
+                .addAll(
+                        header(diagram, explore),
+                        verdictBar(openTrace),
+                        diagram,
+                        selectedStepPane(diagram));
     }
 
-    private HBox head(SequenceView diagram, Command explore) {
+    private HBox header(SequenceView diagram, Command explore) {
         var live = new ToggleButton("Live", Icons.of(Feather.RADIO));
         live.setId("live");
         live.setTooltip(Buttons.tooltip("Follow new steps or freeze the diagram (Space)"));
         live.selectedProperty().bindBidirectional(model.liveProperty());
-        var on = explore.button();
-        on.setId("explore-moment");
-        var head =
+        var exploreButton = explore.button();
+        exploreButton.setId("explore-moment");
+        var header =
                 new HBox(
                         Panes.heading("Steps"),
                         Panes.spacer(),
-                        actions(),
+                        actionsMenu(),
                         live,
                         diagram.buttons(),
-                        on);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+                        exploreButton);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
     /// Which steps are shown: servers say often that they are there.
-    private MenuButton actions() {
+    private MenuButton actionsMenu() {
         var menu = new MenuButton("Actions");
         menu.setId("shown-actions");
         menu.setTooltip(Buttons.tooltip("Select the actions to show"));
@@ -107,40 +112,41 @@ final class StepsPane extends VBox {
         return item;
     }
 
-    private HBox verdict(Consumer<DisplayedTrace> opening) {
-        var words = new Label();
-        words.setId("cluster-verdict");
-        words.setWrapText(true);
-        words.setMinHeight(USE_PREF_SIZE);
-        HBox.setHgrow(words, Priority.ALWAYS);
+    private HBox verdictBar(Consumer<DisplayedTrace> openTrace) {
+        var verdictLabel = new Label();
+        verdictLabel.setId("cluster-verdict");
+        verdictLabel.setWrapText(true);
+        verdictLabel.setMinHeight(USE_PREF_SIZE);
+        HBox.setHgrow(verdictLabel, Priority.ALWAYS);
         var open =
                 Buttons.link(
-                        "Open the trace", () -> model.wrongProperty().get().ifPresent(opening));
+                        "Open the trace",
+                        () -> model.counterexampleProperty().get().ifPresent(openTrace));
         open.setId("open-difference");
-        var line = new HBox(8, words, open);
+        var line = new HBox(8, verdictLabel, open);
         line.setAlignment(Pos.CENTER_LEFT);
         Runnable update =
                 () -> {
-                    var wrong = model.wrongProperty().get();
+                    var counterexample = model.counterexampleProperty().get();
                     var problem = model.problemProperty().get();
-                    words.setText(
+                    verdictLabel.setText(
                             problem.isEmpty()
-                                    ? StepSummary.of(model.followedProperty().get())
+                                    ? StepSummary.of(model.conformanceProperty().get())
                                     : problem);
-                    boolean bad = wrong.isPresent() || !problem.isEmpty();
+                    boolean failed = counterexample.isPresent() || !problem.isEmpty();
                     line.getStyleClass()
-                            .setAll("cluster-verdict", bad ? "cluster-bad" : "cluster-good");
-                    Panes.show(open, wrong.isPresent());
+                            .setAll("cluster-verdict", failed ? "cluster-bad" : "cluster-good");
+                    Panes.show(open, counterexample.isPresent());
                 };
-        model.followedProperty().subscribe(update);
-        model.wrongProperty().subscribe(update);
+        model.conformanceProperty().subscribe(update);
+        model.counterexampleProperty().subscribe(update);
         model.problemProperty().subscribe(update);
         update.run();
         return line;
     }
 
     /// The selected step in words, also for who cannot see the diagram.
-    private Node moment(SequenceView diagram) {
+    private Node selectedStepPane(SequenceView diagram) {
         var title = new Label();
         title.setId("moment");
         title.getStyleClass().add("moment-title");
@@ -153,11 +159,13 @@ final class StepsPane extends VBox {
         Runnable update =
                 () -> {
                     var steps = path.stepsProperty().get();
-                    int at = path.selectedProperty().get();
-                    hide.setDisable(at == 0);
-                    if (at < steps.size()) {
-                        var step = steps.get(at);
-                        title.setText((time() + "  " + step.host() + "  " + step.title()).strip());
+                    int selected = path.selectedProperty().get();
+                    hide.setDisable(selected == 0);
+                    if (selected < steps.size()) {
+                        var step = steps.get(selected);
+                        title.setText(
+                                (formattedTime() + "  " + step.host() + "  " + step.title())
+                                        .strip());
                         detail.setText(step.detail());
                         diagram.setAccessibleText(title.getText() + "\n" + step.detail());
                     }
@@ -165,12 +173,12 @@ final class StepsPane extends VBox {
         path.selectedProperty().subscribe(update);
         path.stepsProperty().subscribe(update);
         update.run();
-        var moment = new VBox(2, line, detail);
-        moment.getStyleClass().add("moment");
-        return moment;
+        var selectedStepPane = new VBox(2, line, detail);
+        selectedStepPane.getStyleClass().add("moment");
+        return selectedStepPane;
     }
 
-    private String time() {
+    private String formattedTime() {
         var millis = model.time();
         return millis.isEmpty()
                 ? ""
@@ -178,15 +186,15 @@ final class StepsPane extends VBox {
                         Instant.ofEpochMilli(millis.getAsLong()).atZone(ZoneId.systemDefault()));
     }
 
-    private void walk(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         if (event.isControlDown() || event.isAltDown() || event.isMetaDown()) {
             return;
         }
-        int at = path.selectedProperty().get();
+        int selected = path.selectedProperty().get();
         int last = path.stepsProperty().get().size() - 1;
         switch (event.getCode()) {
-            case UP, LEFT -> path.select(at - 1);
-            case DOWN, RIGHT -> path.select(at + 1);
+            case UP, LEFT -> path.select(selected - 1);
+            case DOWN, RIGHT -> path.select(selected + 1);
             case HOME -> path.select(0);
             case END -> path.select(last);
             case SPACE -> model.liveProperty().set(!model.liveProperty().get());

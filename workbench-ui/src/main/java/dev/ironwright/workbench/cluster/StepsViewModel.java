@@ -12,7 +12,7 @@ import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.FollowedSteps;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Drawn;
+import dev.ironwright.workbench.trace.PathViewModel.Content;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.BooleanProperty;
@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
 public final class StepsViewModel {
 
     /// So many steps lead to a moment that is explored.
-    private static final int WAY = 30;
+    private static final int TRACE_LENGTH = 30;
 
     private final Threads threads;
     private final PathViewModel path = new PathViewModel(this::select);
@@ -46,14 +46,14 @@ public final class StepsViewModel {
     private final ObservableSet<String> hidden = FXCollections.observableSet(new TreeSet<>());
     private final ReadOnlyObjectWrapper<Set<String>> actions =
             new ReadOnlyObjectWrapper<>(Set.of());
-    private final ReadOnlyObjectWrapper<Optional<FollowedSteps>> followed =
+    private final ReadOnlyObjectWrapper<Optional<FollowedSteps>> conformance =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> wrong =
+    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> counterexample =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyBooleanWrapper any = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper hasSteps = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     private Optional<Subject> subject = Optional.empty();
-    private Optional<Picture> shown = Optional.empty();
+    private Optional<Frame> shown = Optional.empty();
 
     /// What was drawn last, or is being drawn.
     private Optional<FollowedSteps> latest = Optional.empty();
@@ -64,45 +64,54 @@ public final class StepsViewModel {
     /// The display data for the recent steps, after filtering by action.
     ///
     /// @param numbers the numbers of the visible steps
-    /// @param at the 1-based position of the selected step in `numbers`
-    private record Picture(
-            RecentSteps recent, List<Integer> numbers, int at, Set<String> actions, Drawn drawn) {
+    /// @param selectedRow the 1-based position of the selected step in `numbers`
+    private record Frame(
+            RecentSteps recent,
+            List<Integer> numbers,
+            int selectedRow,
+            Set<String> actions,
+            Content content) {
 
-        static Picture of(RecentSteps recent, Set<String> hidden, int selected) {
-            var all = IntStream.rangeClosed(1, recent.size()).boxed().toList();
-            var numbers = all.stream().filter(it -> !hidden.contains(name(recent, it))).toList();
-            int at = (int) numbers.stream().filter(number -> number <= selected).count();
+        static Frame of(RecentSteps recent, Set<String> hidden, int selected) {
+            var allNumbers = IntStream.rangeClosed(1, recent.size()).boxed().toList();
+            var numbers =
+                    allNumbers.stream()
+                            .filter(it -> !hidden.contains(actionName(recent, it)))
+                            .toList();
+            int selectedRow = (int) numbers.stream().filter(number -> number <= selected).count();
             var actions = new TreeSet<String>();
-            all.forEach(number -> actions.add(name(recent, number)));
-            var drawn = Drawn.ofSome(recent.instance(), recent.outline(numbers), at);
+            allNumbers.forEach(number -> actions.add(actionName(recent, number)));
+            var content =
+                    Content.ofPartialTrace(recent.instance(), recent.outline(numbers), selectedRow);
             var title =
                     recent.leftOut() == 0
                             ? "Servers started"
                             : "%,d earlier steps".formatted(recent.leftOut());
-            return new Picture(recent, numbers, at, actions, drawn.beginning(title));
+            return new Frame(
+                    recent, numbers, selectedRow, actions, content.withInitialTitle(title));
         }
 
-        private static String name(RecentSteps recent, int number) {
+        private static String actionName(RecentSteps recent, int number) {
             return recent.step(number).action().getClass().getSimpleName();
         }
 
         /// The number of a step that is shown; 0 stands for the state before all.
-        int number(int place) {
-            return place == 0 ? 0 : numbers.get(place - 1);
+        int stepNumber(int row) {
+            return row == 0 ? 0 : numbers.get(row - 1);
         }
     }
 
     StepsViewModel(Threads threads) {
         this.threads = threads;
         job = new BackgroundJob<>(threads);
-        live.subscribe(now -> {
-            if (now) {
-                followed.get().ifPresent(this::drawLast);
+        live.subscribe(update -> {
+            if (update) {
+                conformance.get().ifPresent(this::drawLatest);
             }
         });
         hidden.addListener(
                 (SetChangeListener<String>)
-                        _ -> shown.ifPresent(it -> draw(it.recent, it.number(selected()))));
+                        _ -> shown.ifPresent(it -> draw(it.recent, it.stepNumber(selected()))));
     }
 
     private int selected() {
@@ -127,7 +136,8 @@ public final class StepsViewModel {
     /// Hides the steps of the selected one's action.
     void hideSelected() {
         shown.filter(_ -> selected() > 0)
-                .ifPresent(it -> hidden.add(Picture.name(it.recent, it.number(selected()))));
+                .ifPresent(
+                        it -> hidden.add(Frame.actionName(it.recent, it.stepNumber(selected()))));
     }
 
     /// The actions that were seen since the servers began.
@@ -136,18 +146,18 @@ public final class StepsViewModel {
     }
 
     /// What was followed by now; empty before all servers have begun.
-    public ReadOnlyObjectProperty<Optional<FollowedSteps>> followedProperty() {
-        return followed.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<FollowedSteps>> conformanceProperty() {
+        return conformance.getReadOnlyProperty();
     }
 
     /// The way to a difference between the servers and the model, or to a false claim.
-    public ReadOnlyObjectProperty<Optional<DisplayedTrace>> wrongProperty() {
-        return wrong.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<DisplayedTrace>> counterexampleProperty() {
+        return counterexample.getReadOnlyProperty();
     }
 
     /// True when there is a moment to explore.
-    public ReadOnlyBooleanProperty anyProperty() {
-        return any.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty hasStepsProperty() {
+        return hasSteps.getReadOnlyProperty();
     }
 
     /// Why the steps cannot be followed; empty when they can.
@@ -157,7 +167,7 @@ public final class StepsViewModel {
 
     /// Nothing was followed yet.
     void begin(Subject started) {
-        job.drop();
+        job.discard();
         shown = Optional.empty();
         if (subject.filter(it -> it.spec().equals(started.spec())).isEmpty()) {
             hidden.clear();
@@ -165,11 +175,11 @@ public final class StepsViewModel {
         subject = Optional.of(started);
         latest = Optional.empty();
         drawing = false;
-        followed.set(Optional.empty());
-        wrong.set(Optional.empty());
+        conformance.set(Optional.empty());
+        counterexample.set(Optional.empty());
         problem.set("");
         actions.set(Set.of());
-        any.set(false);
+        hasSteps.set(false);
         path.clear();
         live.set(true);
     }
@@ -179,31 +189,32 @@ public final class StepsViewModel {
     }
 
     /// Shows what was followed since.
-    void show(FollowedSteps now) {
-        var before = followed.get();
-        followed.set(Optional.of(now));
-        if (before.flatMap(FollowedSteps::wrong).isEmpty()) {
-            now.wrong().ifPresent(this::blame);
+    void show(FollowedSteps update) {
+        var before = conformance.get();
+        conformance.set(Optional.of(update));
+        if (before.flatMap(FollowedSteps::failure).isEmpty()) {
+            update.failure().ifPresent(this::showCounterexample);
         }
-        boolean news =
-                latest.filter(it -> it.steps() == now.steps())
-                        .filter(it -> it.wrong().equals(now.wrong()))
+        boolean hasChanged =
+                latest.filter(it -> it.steps() == update.steps())
+                        .filter(it -> it.failure().equals(update.failure()))
                         .isEmpty();
-        if (live.get() && !drawing && news) {
-            drawLast(now);
+        if (live.get() && !drawing && hasChanged) {
+            drawLatest(update);
         }
     }
 
     /// With what a server did that the model does not do, when that is so.
-    private void drawLast(FollowedSteps now) {
-        var recent = now.wrong().flatMap(StepsViewModel::way).orElse(now.recent());
-        latest = Optional.of(now);
-        path.fail(now.wrong().isPresent());
+    private void drawLatest(FollowedSteps update) {
+        var recent =
+                update.failure().flatMap(StepsViewModel::stepsToFailure).orElse(update.recent());
+        latest = Optional.of(update);
+        path.setFailing(update.failure().isPresent());
         draw(recent, recent.size());
     }
 
-    private static Optional<RecentSteps> way(ConformanceResult answer) {
-        return switch (answer) {
+    private static Optional<RecentSteps> stepsToFailure(ConformanceResult result) {
+        return switch (result) {
             case ConformanceResult.Agrees _ -> Optional.empty();
             case ConformanceResult.Differs differs -> Optional.of(differs.way());
             case ConformanceResult.Violated violated -> Optional.of(violated.way());
@@ -212,16 +223,16 @@ public final class StepsViewModel {
 
     /// Selects a step, or the last one before it that is shown.
     private void draw(RecentSteps recent, int number) {
-        var without = Set.copyOf(hidden);
+        var hiddenActions = Set.copyOf(hidden);
         drawing = true;
         job.start(
-                () -> Picture.of(recent, without, number),
-                picture -> {
+                () -> Frame.of(recent, hiddenActions, number),
+                frame -> {
                     drawing = false;
-                    shown = Optional.of(picture);
-                    any.set(true);
-                    learn(picture.actions);
-                    path.show(picture.drawn, picture.at);
+                    shown = Optional.of(frame);
+                    hasSteps.set(true);
+                    addActions(frame.actions);
+                    path.show(frame.content, frame.selectedRow);
                 },
                 thrown -> {
                     drawing = false;
@@ -229,7 +240,7 @@ public final class StepsViewModel {
                 });
     }
 
-    private void learn(Set<String> seen) {
+    private void addActions(Set<String> seen) {
         if (!actions.get().containsAll(seen)) {
             actions.set(
                     ImmutableSortedSet.<String>naturalOrder()
@@ -240,81 +251,81 @@ public final class StepsViewModel {
     }
 
     /// Stands still at a step.
-    private void select(int place) {
+    private void select(int row) {
         live.set(false);
-        shown.ifPresent(it -> draw(it.recent, it.number(place)));
+        shown.ifPresent(it -> draw(it.recent, it.stepNumber(row)));
     }
 
     /// When the selected step was taken, in milliseconds since 1970; empty before the first.
     OptionalLong time() {
         return shown.filter(_ -> selected() > 0)
-                .map(it -> OptionalLong.of(it.recent.time(it.number(selected()))))
+                .map(it -> OptionalLong.of(it.recent.time(it.stepNumber(selected()))))
                 .orElse(OptionalLong.empty());
     }
 
     /// Goes on by hand from the selected step.
-    public void explore(Exploring then) {
+    public void explore(ExplorationStarter callback) {
         shown.ifPresent(it -> {
-            int number = it.number(selected());
+            int number = it.stepNumber(selected());
             live.set(false);
-            threads.ask(
-                    () -> it.recent.to(number, WAY),
-                    way -> then.begin(running(it.recent.instance()), way));
+            threads.submit(
+                    () -> it.recent.to(number, TRACE_LENGTH),
+                    steps -> callback.begin(subjectFor(it.recent.instance()), steps));
         });
     }
 
     /// Starts an interactive exploration at the end of a trace.
     @FunctionalInterface
-    public interface Exploring {
+    public interface ExplorationStarter {
         void begin(Subject subject, Trace execution);
     }
 
-    private Subject running(Instance instance) {
+    private Subject subjectFor(Instance instance) {
         var started = subject.orElseThrow();
         return new Subject(started.spec(), started.model(), instance, started.plan(), "");
     }
 
-    private void blame(ConformanceResult answer) {
+    private void showCounterexample(ConformanceResult result) {
         var started = subject;
-        threads.ask(
-                () -> showing(answer),
+        threads.submit(
+                () -> toDisplayedTrace(result),
                 it -> {
                     if (started.equals(subject)) {
-                        wrong.set(it);
+                        counterexample.set(it);
                     }
                 });
     }
 
-    private Optional<DisplayedTrace> showing(ConformanceResult answer) {
-        return switch (answer) {
+    private Optional<DisplayedTrace> toDisplayedTrace(ConformanceResult result) {
+        return switch (result) {
             case ConformanceResult.Agrees _ -> Optional.empty();
-            case ConformanceResult.Differs(var _, var place, var what, var way) ->
+            case ConformanceResult.Differs(var _, var logLocation, var detail, var steps) ->
                     Optional.of(
-                            showing(
-                                    way,
-                                    DisplayedTrace.Ending.MISTAKEN,
+                            toDisplayedTrace(
+                                    steps,
+                                    DisplayedTrace.Ending.MODEL_ERROR,
                                     "differs from its servers",
-                                    what,
-                                    place));
-            case ConformanceResult.Violated(var _, var place, var violation, var way) ->
+                                    detail,
+                                    logLocation));
+            case ConformanceResult.Violated(var _, var logLocation, var violation, var steps) ->
                     Optional.of(
-                            showing(
-                                    way,
+                            toDisplayedTrace(
+                                    steps,
                                     DisplayedTrace.Ending.VIOLATED,
                                     "violates " + violation.property(),
-                                    Calls.of(way.instance()).text(violation.tuple()),
-                                    place));
+                                    Calls.of(steps.instance()).text(violation.tuple()),
+                                    logLocation));
         };
     }
 
-    private DisplayedTrace showing(
-            RecentSteps way,
+    private DisplayedTrace toDisplayedTrace(
+            RecentSteps steps,
             DisplayedTrace.Ending ending,
             String title,
-            String what,
-            String place) {
-        var trace = way.to(way.size(), WAY);
+            String detail,
+            String logLocation) {
+        var trace = steps.to(steps.size(), TRACE_LENGTH);
         return new DisplayedTrace(
-                running(way.instance()), trace, ending, title, what + "\n" + place);
+                subjectFor(steps.instance()), trace, ending, title, detail + "\n" + logLocation);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// Indents code in the editor when the user types Enter, Tab or a closing brace.
 final class AutoIndent {
 
-    private static final String STEP = "    ";
+    private static final String INDENT_UNIT = "    ";
 
     private final CodeArea area;
 
@@ -22,11 +22,11 @@ final class AutoIndent {
     /// Makes the keys work in this editor, while it can be edited.
     static void install(CodeArea area) {
         var indent = new AutoIndent(area);
-        area.addEventFilter(KeyEvent.KEY_PRESSED, indent::press);
-        area.addEventHandler(KeyEvent.KEY_TYPED, indent::typed);
+        area.addEventFilter(KeyEvent.KEY_PRESSED, indent::onKeyPressed);
+        area.addEventHandler(KeyEvent.KEY_TYPED, indent::onKeyTyped);
     }
 
-    private void press(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         switch (event.getCode()) {
             case TAB -> {
                 // Tab writes; with Ctrl it leaves the editor, as in other fields of several lines.
@@ -36,18 +36,19 @@ final class AutoIndent {
                                     ? TraversalDirection.PREVIOUS
                                     : TraversalDirection.NEXT);
                 } else if (event.isShiftDown()) {
-                    shift(false);
+                    shiftLines(false);
                 } else if (area.getSelectedText().contains("\n")) {
-                    shift(true);
+                    shiftLines(true);
                 } else {
                     int column = area.getCaretSelectionBind().getStartColumnPosition();
-                    area.replaceSelection(" ".repeat(STEP.length() - column % STEP.length()));
+                    area.replaceSelection(
+                            " ".repeat(INDENT_UNIT.length() - column % INDENT_UNIT.length()));
                 }
                 event.consume();
             }
             case ENTER -> {
                 if (area.isEditable() && !event.isShortcutDown() && !event.isAltDown()) {
-                    enter();
+                    insertNewline();
                     event.consume();
                 }
             }
@@ -55,48 +56,49 @@ final class AutoIndent {
         }
     }
 
-    private void enter() {
-        int place = area.getSelection().getStart();
+    private void insertNewline() {
+        int offset = area.getSelection().getStart();
         var text = area.getText();
-        var before = text.substring(text.lastIndexOf('\n', place - 1) + 1, place);
+        var before = text.substring(text.lastIndexOf('\n', offset - 1) + 1, offset);
         var after = text.substring(area.getSelection().getEnd()).lines().findFirst().orElse("");
-        var indent = indent(before);
+        var indent = leadingWhitespace(before);
         var opens = before.stripTrailing().matches(".*[{(\\[]|.*->");
         var closes = after.strip().matches("[})\\]].*");
         if (opens && closes) {
-            area.replaceSelection("\n" + indent + STEP + "\n" + indent);
-            area.moveTo(place + 1 + indent.length() + STEP.length());
+            area.replaceSelection("\n" + indent + INDENT_UNIT + "\n" + indent);
+            area.moveTo(offset + 1 + indent.length() + INDENT_UNIT.length());
         } else {
-            area.replaceSelection("\n" + indent + (opens ? STEP : ""));
+            area.replaceSelection("\n" + indent + (opens ? INDENT_UNIT : ""));
         }
         area.requestFollowCaret();
     }
 
-    private static String indent(String line) {
+    private static String leadingWhitespace(String line) {
         return line.substring(0, line.length() - line.stripLeading().length());
     }
 
     /// A brace that closes stands below the line that opened it.
-    private void typed(KeyEvent event) {
+    private void onKeyTyped(KeyEvent event) {
         if (!event.getCharacter().equals("}") || !area.isEditable()) {
             return;
         }
         int line = area.getCurrentParagraph();
-        var written = area.getText(line);
-        if (written.strip().equals("}")) {
-            int end = area.getAbsolutePosition(line, written.indexOf('}'));
-            int opening = opening(area.getText(), end);
+        var lineText = area.getText(line);
+        if (lineText.strip().equals("}")) {
+            int end = area.getAbsolutePosition(line, lineText.indexOf('}'));
+            int opening = findOpeningBrace(area.getText(), end);
             if (opening >= 0) {
                 var text = area.getText();
                 var indent =
-                        indent(text.substring(text.lastIndexOf('\n', opening) + 1, opening + 1));
+                        leadingWhitespace(
+                                text.substring(text.lastIndexOf('\n', opening) + 1, opening + 1));
                 area.replaceText(area.getAbsolutePosition(line, 0), end, indent);
             }
         }
     }
 
     /// The brace that the one at this place closes; -1 when there is none.
-    private static int opening(String text, int closing) {
+    private static int findOpeningBrace(String text, int closing) {
         var code = new StringBuilder(text.substring(0, closing));
         for (var token : JavaTokens.of(code.toString())) {
             switch (token.kind()) {
@@ -109,15 +111,15 @@ final class AutoIndent {
             }
         }
         int depth = 1;
-        int at = code.length();
-        while (depth > 0 && --at >= 0) {
-            depth += code.charAt(at) == '}' ? 1 : code.charAt(at) == '{' ? -1 : 0;
+        int offset = code.length();
+        while (depth > 0 && --offset >= 0) {
+            depth += code.charAt(offset) == '}' ? 1 : code.charAt(offset) == '{' ? -1 : 0;
         }
-        return at;
+        return offset;
     }
 
     /// Moves the selected lines to the right or to the left.
-    private void shift(boolean right) {
+    private void shiftLines(boolean right) {
         var selection = area.getSelection();
         int first = area.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();
         int last =
@@ -130,7 +132,7 @@ final class AutoIndent {
                         .lines()
                         .map(line ->
                                 right
-                                        ? line.isBlank() ? line : STEP + line
+                                        ? line.isBlank() ? line : INDENT_UNIT + line
                                         : line.replaceFirst("^ {1,4}|^\t", ""))
                         .collect(Collectors.joining("\n"));
         if (!shifted.equals(area.getText(start, end))) {

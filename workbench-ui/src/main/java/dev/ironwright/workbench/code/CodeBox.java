@@ -26,11 +26,11 @@ public final class CodeBox extends StackPane {
     public record Lines(int first, int last, String styleClass) {}
 
     /// The 1-based position of a word to mark. Column 0 marks the whole line.
-    public record Spot(int line, int column) {}
+    public record Location(int line, int column) {}
 
     private final CodeArea area = new CodeArea();
-    private final PauseTransition settle = new PauseTransition(Duration.millis(40));
-    private final Map<Spot, Highlighting.Mark> marks = new LinkedHashMap<>();
+    private final PauseTransition highlightDelay = new PauseTransition(Duration.millis(40));
+    private final Map<Location, Highlighting.Mark> marks = new LinkedHashMap<>();
     private List<Lines> lines = List.of();
 
     public CodeBox() {
@@ -38,8 +38,8 @@ public final class CodeBox extends StackPane {
         area.setParagraphGraphicFactory(this::gutter);
         area.getStylesheets().clear();
         getChildren().add(new VirtualizedScrollPane<>(area));
-        settle.setOnFinished(_ -> colour());
-        area.textProperty().subscribe(_ -> settle.playFromStart());
+        highlightDelay.setOnFinished(_ -> highlight());
+        area.textProperty().subscribe(_ -> highlightDelay.playFromStart());
         area.plainTextChanges().subscribe(this::moveMarks);
         AutoIndent.install(area);
     }
@@ -56,56 +56,61 @@ public final class CodeBox extends StackPane {
             area.getUndoManager().forgetHistory();
             area.moveTo(0);
             area.showParagraphAtTop(0);
-            colour();
+            highlight();
         }
     }
 
     /// Replaces what differs, as typing would: the caret stays, and undo brings the old text back.
-    public void change(String text) {
-        var now = area.getText();
-        int most = Math.min(now.length(), text.length());
-        int head = 0;
-        while (head < most && now.charAt(head) == text.charAt(head)) {
-            head++;
+    public void replaceText(String text) {
+        var current = area.getText();
+        int maxCommon = Math.min(current.length(), text.length());
+        int prefix = 0;
+        while (prefix < maxCommon && current.charAt(prefix) == text.charAt(prefix)) {
+            prefix++;
         }
-        int tail = 0;
-        while (tail < most - head
-                && now.charAt(now.length() - 1 - tail) == text.charAt(text.length() - 1 - tail)) {
-            tail++;
+        int suffix = 0;
+        while (suffix < maxCommon - prefix
+                && current.charAt(current.length() - 1 - suffix)
+                        == text.charAt(text.length() - 1 - suffix)) {
+            suffix++;
         }
-        if (head + tail < Math.max(now.length(), text.length())) {
-            area.replaceText(head, now.length() - tail, text.substring(head, text.length() - tail));
+        if (prefix + suffix < Math.max(current.length(), text.length())) {
+            area.replaceText(
+                    prefix,
+                    current.length() - suffix,
+                    text.substring(prefix, text.length() - suffix));
         }
     }
 
     /// Marks these places and flags their lines in the gutter; earlier marks go. What is marked stays so
     /// while the text around it changes.
     ///
-    /// @param spots each with its style class
-    public void markSpots(Map<Spot, String> spots) {
-        var before = flagged();
+    /// @param locations each with its style class
+    public void markLocations(Map<Location, String> locations) {
+        var before = flaggedLines();
         var text = area.getText();
         marks.clear();
-        spots.forEach((spot, styleClass) -> marks.put(spot, mark(spot, styleClass, text)));
-        colour();
+        locations.forEach((location, styleClass) ->
+                marks.put(location, createMark(location, styleClass, text)));
+        highlight();
         before.forEach(this::redrawGutter);
-        flagged().forEach(this::redrawGutter);
+        flaggedLines().forEach(this::redrawGutter);
     }
 
     private void moveMarks(PlainTextChange change) {
         if (marks.isEmpty()) {
             return;
         }
-        var before = flagged();
+        var before = flaggedLines();
         marks.replaceAll((_, mark) -> mark.after(change));
-        var now = flagged();
-        if (!now.equals(before)) {
+        var current = flaggedLines();
+        if (!current.equals(before)) {
             before.forEach(this::redrawGutter);
-            now.forEach(this::redrawGutter);
+            current.forEach(this::redrawGutter);
         }
     }
 
-    private Set<Integer> flagged() {
+    private Set<Integer> flaggedLines() {
         return marks.values().stream()
                 .map(mark -> Math.min(mark.start(), area.getLength()))
                 .map(start -> area.offsetToPosition(start, Bias.Forward).getMajor())
@@ -113,22 +118,22 @@ public final class CodeBox extends StackPane {
     }
 
     /// Puts the caret where this spot is now, and takes the focus.
-    public void jump(Spot spot) {
-        var mark = marks.get(spot);
+    public void jump(Location location) {
+        var mark = marks.get(location);
         if (mark == null) {
-            jump(Math.max(1, spot.line()), Math.max(1, spot.column()));
+            jump(Math.max(1, location.line()), Math.max(1, location.column()));
         } else {
-            var place =
+            var position =
                     area.offsetToPosition(Math.min(mark.start(), area.getLength()), Bias.Forward);
-            jump(place.getMajor() + 1, place.getMinor() + 1);
+            jump(position.getMajor() + 1, position.getMinor() + 1);
         }
     }
 
     /// Marks these lines; earlier marks go.
-    public void markLines(List<Lines> wanted) {
-        lines.forEach(each -> paint(each, List.of()));
-        lines = List.copyOf(wanted);
-        lines.forEach(each -> paint(each, List.of(each.styleClass())));
+    public void markLines(List<Lines> ranges) {
+        lines.forEach(each -> setLineStyle(each, List.of()));
+        lines = List.copyOf(ranges);
+        lines.forEach(each -> setLineStyle(each, List.of(each.styleClass())));
     }
 
     /// Scrolls so that these lines are seen, the first of them near the top, unless all are in sight.
@@ -145,38 +150,38 @@ public final class CodeBox extends StackPane {
     /// Puts the caret there and takes the focus.
     public void jump(int line, int column) {
         int paragraph = Math.clamp(line - 1, 0, area.getParagraphs().size() - 1);
-        int place = Math.clamp(column - 1, 0, area.getParagraphLength(paragraph));
-        area.moveTo(paragraph, place);
+        int position = Math.clamp(column - 1, 0, area.getParagraphLength(paragraph));
+        area.moveTo(paragraph, position);
         area.showParagraphAtTop(Math.max(0, paragraph - 5));
         area.requestFocus();
     }
 
-    private void colour() {
-        settle.stop();
+    private void highlight() {
+        highlightDelay.stop();
         var text = area.getText();
         if (!text.isEmpty()) {
             area.setStyleSpans(0, Highlighting.of(text, List.copyOf(marks.values())));
         }
     }
 
-    private void paint(Lines wanted, Collection<String> style) {
+    private void setLineStyle(Lines range, Collection<String> style) {
         int count = area.getParagraphs().size();
-        for (int i = Math.max(0, wanted.first() - 1); i < Math.min(wanted.last(), count); i++) {
+        for (int i = Math.max(0, range.first() - 1); i < Math.min(range.last(), count); i++) {
             area.setParagraphStyle(i, style);
         }
     }
 
-    private Highlighting.Mark mark(Spot spot, String styleClass, String text) {
-        int paragraph = Math.clamp(spot.line() - 1, 0, area.getParagraphs().size() - 1);
+    private Highlighting.Mark createMark(Location location, String styleClass, String text) {
+        int paragraph = Math.clamp(location.line() - 1, 0, area.getParagraphs().size() - 1);
         int length = area.getParagraphLength(paragraph);
-        int from = Math.clamp(spot.column() - 1, 0, length);
+        int from = Math.clamp(location.column() - 1, 0, length);
         int start = area.getAbsolutePosition(paragraph, from);
         int end = start;
         while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {
             end++;
         }
         int lineEnd = area.getAbsolutePosition(paragraph, length);
-        if (spot.column() == 0) {
+        if (location.column() == 0) {
             return new Highlighting.Mark(start, lineEnd, styleClass);
         }
         // A mark needs a character to stand under; at the end of a line that is the one before.
@@ -196,7 +201,7 @@ public final class CodeBox extends StackPane {
         var number = new Label(("%" + digits + "d").formatted(paragraph + 1));
         number.getStyleClass().add("code-gutter");
         number.setAlignment(Pos.CENTER_RIGHT);
-        if (flagged().contains(paragraph)) {
+        if (flaggedLines().contains(paragraph)) {
             number.getStyleClass().add("code-gutter-flagged");
         }
         return number;

@@ -16,18 +16,19 @@ final class Highlighting {
 
         /// The same characters after the text has changed.
         Mark after(PlainTextChange change) {
-            return new Mark(moved(start, change, true), moved(end, change, false), styleClass);
+            return new Mark(
+                    shiftOffset(start, change, true), shiftOffset(end, change, false), styleClass);
         }
 
         /// What is written right before a mark or right after it is no part of it.
-        private static int moved(int place, PlainTextChange change, boolean begins) {
+        private static int shiftOffset(int offset, PlainTextChange change, boolean isStart) {
             int from = change.getPosition();
             int removed = change.getRemoved().length();
             int added = change.getInserted().length();
-            if (place < from || place == from && !(begins && removed == 0)) {
-                return place;
+            if (offset < from || offset == from && !(isStart && removed == 0)) {
+                return offset;
             }
-            return place >= from + removed ? place - removed + added : from;
+            return offset >= from + removed ? offset - removed + added : from;
         }
     }
 
@@ -35,14 +36,14 @@ final class Highlighting {
 
     /// The styles of the whole text.
     static StyleSpans<Collection<String>> of(String text, List<Mark> marks) {
-        var styles = colours(text);
+        var styles = syntaxStyles(text);
         for (var mark : marks) {
-            styles = styles.overlay(only(mark, text.length()), Highlighting::both);
+            styles = styles.overlay(markStyles(mark, text.length()), Highlighting::mergeStyles);
         }
         return styles;
     }
 
-    private static StyleSpans<Collection<String>> colours(String text) {
+    private static StyleSpans<Collection<String>> syntaxStyles(String text) {
         var spans = new StyleSpansBuilder<Collection<String>>();
         int end = 0;
         for (var token : JavaTokens.of(text)) {
@@ -54,7 +55,7 @@ final class Highlighting {
         return spans.create();
     }
 
-    private static StyleSpans<Collection<String>> only(Mark mark, int length) {
+    private static StyleSpans<Collection<String>> markStyles(Mark mark, int length) {
         int start = Math.clamp(mark.start(), 0, length);
         int end = Math.clamp(mark.end(), start, length);
         return new StyleSpansBuilder<Collection<String>>()
@@ -64,12 +65,13 @@ final class Highlighting {
                 .create();
     }
 
-    private static Collection<String> both(Collection<String> below, Collection<String> above) {
+    private static Collection<String> mergeStyles(
+            Collection<String> below, Collection<String> above) {
         if (above.isEmpty()) {
             return below;
         }
-        var all = new ArrayList<>(below);
-        all.addAll(above);
-        return all;
+        var merged = new ArrayList<>(below);
+        merged.addAll(above);
+        return merged;
     }
 }

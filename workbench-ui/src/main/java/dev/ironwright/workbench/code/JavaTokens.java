@@ -27,7 +27,7 @@ public final class JavaTokens {
     /// A token's category and character range.
     public record Token(Kind kind, int start, int end) {}
 
-    private static final String WORDS =
+    private static final String KEYWORDS =
             "abstract|assert|boolean|break|byte|case|catch|char|class|const|continue|default|do"
                     + "|double|else|enum|extends|final|finally|float|for|goto|if|implements|import"
                     + "|instanceof|int|interface|long|native|new|non-sealed|package|permits|private"
@@ -46,7 +46,7 @@ public final class JavaTokens {
                             + "|'[^'\\\\\\n]*+(?:\\\\.[^'\\\\\\n]*+)*+'?)"
                             + "|(?<ANNOTATION>@(?!interface\\b)[\\w.]++)"
                             + "|(?<KEYWORD>\\b(?:"
-                            + WORDS
+                            + KEYWORDS
                             + ")\\b)"
                             + "|(?<NUMBER>\\b\\d[\\w.]*+)"
                             + "|(?<TYPE>\\b\\p{Lu}\\w*+)"

@@ -21,7 +21,7 @@ public final class Buttons {
     public static Button labelled(Feather icon, String text, String tip, Runnable action) {
         var button = new Button(text, Icons.of(icon));
         button.setOnAction(_ -> action.run());
-        explain(button, tip);
+        setHelp(button, tip);
         button.setMinWidth(javafx.scene.layout.Region.USE_PREF_SIZE);
         return button;
     }
@@ -45,7 +45,7 @@ public final class Buttons {
     }
 
     /// Says what this is for, to a screen reader and in a tooltip.
-    public static void explain(Control control, String text) {
+    public static void setHelp(Control control, String text) {
         control.setAccessibleHelp(text);
         showHelp(control);
     }

@@ -19,7 +19,7 @@ public final class CopyField extends HBox {
         field.setEditable(false);
         field.getStyleClass().add("copy-field");
         field.textProperty().bind(text);
-        Buttons.explain(field, tip);
+        Buttons.setHelp(field, tip);
         HBox.setHgrow(field, Priority.ALWAYS);
         var copy = Buttons.icon(Feather.COPY, "Copy", () -> copy(text.getValue()));
         copy.disableProperty().bind(field.textProperty().isEmpty());

@@ -26,16 +26,16 @@ public final class DiagramChoice extends HBox {
 
     /// A selectable diagram.
     ///
-    /// @param there whether the diagram is available
-    /// @param make creates the diagram's node, given its observable visibility
+    /// @param available whether the diagram is available
+    /// @param factory creates the diagram's node, given its observable visibility
     public record Diagram(
             String name,
-            ObservableValue<Boolean> there,
-            Function<ObservableValue<Boolean>, Node> make) {
+            ObservableValue<Boolean> available,
+            Function<ObservableValue<Boolean>, Node> factory) {
 
         /// One that is always there.
-        public Diagram(String name, Function<ObservableValue<Boolean>, Node> make) {
-            this(name, new SimpleBooleanProperty(true), make);
+        public Diagram(String name, Function<ObservableValue<Boolean>, Node> factory) {
+            this(name, new SimpleBooleanProperty(true), factory);
         }
     }
 
@@ -48,10 +48,10 @@ public final class DiagramChoice extends HBox {
         group.selectToggle(first);
         for (var other : others) {
             var button = add(other);
-            other.there()
-                    .subscribe(there -> {
-                        Panes.show(button, there);
-                        if (!there && button.isSelected()) {
+            other.available()
+                    .subscribe(available -> {
+                        Panes.show(button, available);
+                        if (!available && button.isSelected()) {
                             group.selectToggle(first);
                         }
                     });
@@ -65,8 +65,8 @@ public final class DiagramChoice extends HBox {
         button.setMinWidth(USE_PREF_SIZE);
         button.setToggleGroup(group);
         button.setOnAction(_ -> group.selectToggle(button));
-        var shown = diagram.make.apply(button.selectedProperty());
-        button.selectedProperty().subscribe(now -> Panes.show(shown, now));
+        var shown = diagram.factory.apply(button.selectedProperty());
+        button.selectedProperty().subscribe(selected -> Panes.show(shown, selected));
         diagrams.getChildren().add(shown);
         getChildren().add(button);
         return button;

@@ -12,11 +12,11 @@ import org.kordamp.ikonli.feather.Feather;
 /// A placeholder for a pane without content, with an icon, a title and a hint.
 public final class EmptyPane extends VBox {
 
-    public EmptyPane(Feather icon, String title, String todo) {
+    public EmptyPane(Feather icon, String title, String hint) {
         getStyleClass().add("empty-pane");
         setAlignment(Pos.CENTER);
         getChildren().addAll(Icons.of(icon, "empty-icon"), line(title, "empty-title"));
-        getChildren().add(line(todo, "empty-todo"));
+        getChildren().add(line(hint, "empty-todo"));
     }
 
     private static Label line(String text, String styleClass) {

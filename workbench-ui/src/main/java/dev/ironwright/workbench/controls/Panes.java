@@ -18,10 +18,10 @@ import java.util.function.DoubleConsumer;
 public final class Panes {
 
     /// A pane that is no wider than this has its preferred width, for it is not shown yet.
-    private static final double HIDDEN = 680;
+    private static final double MAX_UNSHOWN_WIDTH = 680;
 
     /// How much of a large window a part at the side has.
-    private static final double SIDE = 0.16;
+    private static final double SIDE_FRACTION = 0.16;
 
     private Panes() {}
 
@@ -51,16 +51,16 @@ public final class Panes {
     public static void addWhenShown(Pane pane, Node... nodes) {
         var added = new BitSet();
         for (int i = 0; i < nodes.length; i++) {
-            int place = i;
+            int index = i;
             nodes[i].visibleProperty()
                     .subscribe(shown -> {
-                        if (shown && !added.get(place)) {
-                            int before = added.previousSetBit(place - 1);
-                            added.set(place);
+                        if (shown && !added.get(index)) {
+                            int previous = added.previousSetBit(index - 1);
+                            added.set(index);
                             var children = pane.getChildren();
                             children.add(
-                                    before < 0 ? 0 : children.indexOf(nodes[before]) + 1,
-                                    nodes[place]);
+                                    previous < 0 ? 0 : children.indexOf(nodes[previous]) + 1,
+                                    nodes[index]);
                         }
                     });
         }
@@ -85,36 +85,38 @@ public final class Panes {
 
     /// Gives the first part of a split pane this width at first, or more in a large window, and keeps it
     /// when the window changes.
-    public static void startWidth(SplitPane split, Node part, double width) {
-        SplitPane.setResizableWithParent(part, false);
-        whenWide(split, total -> split.setDividerPosition(0, Math.max(width / total, SIDE)));
+    public static void setFirstItemWidth(SplitPane split, Node item, double width) {
+        SplitPane.setResizableWithParent(item, false);
+        whenSized(
+                split,
+                total -> split.setDividerPosition(0, Math.max(width / total, SIDE_FRACTION)));
     }
 
     /// As above, for the last part.
-    public static void endWidth(SplitPane split, Node part, double width) {
-        SplitPane.setResizableWithParent(part, false);
+    public static void setLastItemWidth(SplitPane split, Node item, double width) {
+        SplitPane.setResizableWithParent(item, false);
         int divider = split.getItems().size() - 2;
-        whenWide(split, total -> split.setDividerPosition(divider, 1 - width / total));
+        whenSized(split, total -> split.setDividerPosition(divider, 1 - width / total));
     }
 
     /// Divides the room like this at first; later the parts grow and shrink together.
-    public static void startPositions(SplitPane split, double... positions) {
-        whenWide(split, _ -> split.setDividerPositions(positions));
+    public static void setInitialDividers(SplitPane split, double... positions) {
+        whenSized(split, _ -> split.setDividerPositions(positions));
     }
 
-    private static void settled(SplitPane split, DoubleConsumer then) {
+    private static void afterInitialLayout(SplitPane split, DoubleConsumer callback) {
         if (split.getScene() == null) {
-            Platform.runLater(() -> then.accept(split.getWidth()));
+            Platform.runLater(() -> callback.accept(split.getWidth()));
             return;
         }
         // Twice: what is shown first shares its room out in the first layout that it is part of.
-        afterLayout(split, () -> afterLayout(split, () -> then.accept(split.getWidth())));
+        afterLayout(split, () -> afterLayout(split, () -> callback.accept(split.getWidth())));
     }
 
     /// Once the pane has got its room and has shared it out in its own way, which would win else.
-    private static void whenWide(SplitPane split, DoubleConsumer then) {
-        if (split.getWidth() > HIDDEN) {
-            settled(split, then);
+    private static void whenSized(SplitPane split, DoubleConsumer callback) {
+        if (split.getWidth() > MAX_UNSHOWN_WIDTH) {
+            afterInitialLayout(split, callback);
             return;
         }
         split.widthProperty()
@@ -123,11 +125,11 @@ public final class Panes {
                             @Override
                             public void changed(
                                     ObservableValue<? extends Number> width,
-                                    Number before,
-                                    Number now) {
-                                if (now.doubleValue() > HIDDEN) {
+                                    Number previous,
+                                    Number newWidth) {
+                                if (newWidth.doubleValue() > MAX_UNSHOWN_WIDTH) {
                                     width.removeListener(this);
-                                    settled(split, then);
+                                    afterInitialLayout(split, callback);
                                 }
                             }
                         });

@@ -17,8 +17,8 @@ public final class ScaledPane extends Region {
     private final Scale transform = new Scale();
     private final ReadOnlyDoubleWrapper factor = new ReadOnlyDoubleWrapper(1);
 
-    /// @param wanted told which size the wheel asks for
-    public ScaledPane(Node content, ObservableDoubleValue scale, DoubleConsumer wanted) {
+    /// @param onZoom told which size the wheel asks for
+    public ScaledPane(Node content, ObservableDoubleValue scale, DoubleConsumer onZoom) {
         this.content = content;
         this.scale = scale;
         content.getTransforms().add(transform);
@@ -26,7 +26,7 @@ public final class ScaledPane extends Region {
         scale.subscribe(this::requestLayout);
         setOnScroll(event -> {
             if (event.isShortcutDown() && event.getDeltaY() != 0) {
-                wanted.accept(scale.get() + (event.getDeltaY() > 0 ? 0.1 : -0.1));
+                onZoom.accept(scale.get() + (event.getDeltaY() > 0 ? 0.1 : -0.1));
                 event.consume();
             }
         });
@@ -40,11 +40,11 @@ public final class ScaledPane extends Region {
     /// No larger than that all of it fits.
     @Override
     protected void layoutChildren() {
-        double most = Math.max(1, getWidth() / Math.max(1, content.minWidth(-1)));
-        double next = Math.min(scale.get(), most);
-        factor.set(next);
-        transform.setX(next);
-        transform.setY(next);
-        content.resizeRelocate(0, 0, getWidth() / next, getHeight() / next);
+        double maxFactor = Math.max(1, getWidth() / Math.max(1, content.minWidth(-1)));
+        double newFactor = Math.min(scale.get(), maxFactor);
+        factor.set(newFactor);
+        transform.setX(newFactor);
+        transform.setY(newFactor);
+        content.resizeRelocate(0, 0, getWidth() / newFactor, getHeight() / newFactor);
     }
 }

@@ -8,38 +8,38 @@ import javafx.scene.transform.Scale;
 /// A canvas that matches its resolution to the window's zoom level, to avoid blurring.
 public final class SharpCanvas extends Canvas {
 
-    private final Scale shrinking = new Scale();
+    private final Scale downscale = new Scale();
     private double width;
     private double height;
     private double scale = 1;
 
     public SharpCanvas() {
-        getTransforms().add(shrinking);
+        getTransforms().add(downscale);
     }
 
     /// Takes this much room, in the units of what is around it.
-    public void fill(double newWidth, double newHeight) {
+    public void setLogicalSize(double newWidth, double newHeight) {
         width = newWidth;
         height = newHeight;
         var parent = getParent();
         scale = parent == null ? 1 : Math.max(1, parent.getLocalToSceneTransform().getMxx());
-        shrinking.setX(1 / scale);
-        shrinking.setY(1 / scale);
+        downscale.setX(1 / scale);
+        downscale.setY(1 / scale);
         setWidth(width * scale);
         setHeight(height * scale);
         getGraphicsContext2D().setTransform(scale, 0, 0, scale, 0, 0);
     }
 
     /// What to paint with, in the units of what is around it.
-    public GraphicsContext brush() {
+    public GraphicsContext graphics() {
         return getGraphicsContext2D();
     }
 
-    public double across() {
+    public double logicalWidth() {
         return width;
     }
 
-    public double down() {
+    public double logicalHeight() {
         return height;
     }
 

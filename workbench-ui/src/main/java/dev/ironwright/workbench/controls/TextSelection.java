@@ -35,7 +35,7 @@ import java.util.Optional;
 public final class TextSelection extends Pane {
 
     /// Texts whose upper edges differ by no more than this stand on one line.
-    private static final double ONE_LINE = 4;
+    private static final double LINE_TOLERANCE = 4;
 
     /// A selected character range within one text node.
     private record Part(Text text, int from, int to) {
@@ -45,15 +45,15 @@ public final class TextSelection extends Pane {
         }
 
         /// A text that is cut on screen is copied whole.
-        private String copied() {
+        private String clipboardText() {
             return text.getParent() instanceof Labeled label && isWhole()
                     ? label.getText()
                     : text.getText().substring(from, to);
         }
     }
 
-    private @Nullable Text first;
-    private int start;
+    private @Nullable Text anchorText;
+    private int anchorOffset;
     private List<Part> parts = List.of();
 
     /// A layer that shows what is selected; it lies over all panes of a window.
@@ -65,61 +65,61 @@ public final class TextSelection extends Pane {
 
     /// Listens to the mouse and to the keys of a window.
     public void install(Scene scene) {
-        scene.addEventFilter(MouseEvent.MOUSE_PRESSED, this::press);
-        scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::drag);
+        scene.addEventFilter(MouseEvent.MOUSE_PRESSED, this::onMousePressed);
+        scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseDragged);
         scene.addEventFilter(ScrollEvent.ANY, _ -> select(List.of()));
-        scene.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+        scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
-    private void press(MouseEvent event) {
+    private void onMousePressed(MouseEvent event) {
         if (!event.isPrimaryButtonDown()) {
             return;
         }
         select(List.of());
-        first = selectable(event.getPickResult().getIntersectedNode()).orElse(null);
-        if (first != null) {
-            start = index(first, event);
+        anchorText = selectable(event.getPickResult().getIntersectedNode()).orElse(null);
+        if (anchorText != null) {
+            anchorOffset = offsetAt(anchorText, event);
             if (event.getClickCount() == 2) {
-                select(List.of(new Part(first, 0, first.getText().length())));
+                select(List.of(new Part(anchorText, 0, anchorText.getText().length())));
             }
         }
     }
 
-    private void drag(MouseEvent event) {
-        var from = first;
+    private void onMouseDragged(MouseEvent event) {
+        var from = anchorText;
         if (from == null || from.getScene() == null || event.getClickCount() > 1) {
             return;
         }
-        var all = texts(pane(from));
-        var at = new Point2D(event.getSceneX(), event.getSceneY());
+        var texts = visibleTexts(selectionRoot(from));
+        var point = new Point2D(event.getSceneX(), event.getSceneY());
         var to =
-                all.stream()
-                        .min(Comparator.comparingDouble(text -> distance(text, at)))
+                texts.stream()
+                        .min(Comparator.comparingDouble(text -> distance(text, point)))
                         .orElse(from);
-        int end = index(to, event);
-        int one = all.indexOf(from);
-        int other = all.indexOf(to);
-        boolean forward = one < other || one == other && start <= end;
-        int low = Math.min(one, other);
-        int high = Math.max(one, other);
+        int end = offsetAt(to, event);
+        int fromIndex = texts.indexOf(from);
+        int toIndex = texts.indexOf(to);
+        boolean forward = fromIndex < toIndex || fromIndex == toIndex && anchorOffset <= end;
+        int low = Math.min(fromIndex, toIndex);
+        int high = Math.max(fromIndex, toIndex);
         var found = new ArrayList<Part>();
         for (int i = Math.max(0, low); i <= high; i++) {
-            var text = all.get(i);
+            var text = texts.get(i);
             found.add(
                     new Part(
                             text,
-                            i == low ? forward ? start : end : 0,
-                            i == high ? forward ? end : start : text.getText().length()));
+                            i == low ? forward ? anchorOffset : end : 0,
+                            i == high ? forward ? end : anchorOffset : text.getText().length()));
         }
         select(found.stream().filter(part -> part.from() < part.to()).toList());
     }
 
-    private void key(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         if (event.getCode().isModifierKey()) {
             return;
         }
         if (event.isShortcutDown() && event.getCode() == KeyCode.C && !parts.isEmpty()) {
-            CopyField.copy(selected());
+            CopyField.copy(selectedText());
             event.consume();
         } else {
             select(List.of());
@@ -127,29 +127,29 @@ public final class TextSelection extends Pane {
     }
 
     /// What is selected, line by line.
-    private String selected() {
+    private String selectedText() {
         var text = new StringBuilder();
         Bounds last = null;
         for (var part : parts) {
-            var place = place(part.text());
+            var bounds = sceneBounds(part.text());
             if (last != null) {
-                text.append(place.getMinY() - last.getMinY() > ONE_LINE ? "\n" : " ");
+                text.append(bounds.getMinY() - last.getMinY() > LINE_TOLERANCE ? "\n" : " ");
             }
-            text.append(part.copied().strip());
-            last = place;
+            text.append(part.clipboardText().strip());
+            last = bounds;
         }
         return text.toString();
     }
 
-    private void select(List<Part> wanted) {
-        if (wanted.isEmpty() && parts.isEmpty()) {
+    private void select(List<Part> newParts) {
+        if (newParts.isEmpty() && parts.isEmpty()) {
             return;
         }
-        parts = wanted;
-        getChildren().setAll(parts.stream().map(this::mark).toList());
+        parts = newParts;
+        getChildren().setAll(parts.stream().map(this::highlight).toList());
     }
 
-    private Path mark(Part part) {
+    private Path highlight(Part part) {
         var path = new Path(part.text().rangeShape(part.from(), part.to()));
         path.getStyleClass().add("text-selected");
         try {
@@ -164,32 +164,36 @@ public final class TextSelection extends Pane {
         return path;
     }
 
-    private static int index(Text text, MouseEvent event) {
-        var at = text.sceneToLocal(event.getSceneX(), event.getSceneY());
-        return Math.min(text.hitTest(at).getInsertionIndex(), text.getText().length());
+    private static int offsetAt(Text text, MouseEvent event) {
+        var point = text.sceneToLocal(event.getSceneX(), event.getSceneY());
+        return Math.min(text.hitTest(point).getInsertionIndex(), text.getText().length());
     }
 
     /// How far a text is from a place: first down, then across.
-    private static double distance(Text text, Point2D at) {
-        var place = place(text);
-        double down =
-                Math.max(0, Math.max(place.getMinY() - at.getY(), at.getY() - place.getMaxY()));
-        double across =
-                Math.max(0, Math.max(place.getMinX() - at.getX(), at.getX() - place.getMaxX()));
-        return down * 1000 + across;
+    private static double distance(Text text, Point2D point) {
+        var bounds = sceneBounds(text);
+        double dy =
+                Math.max(
+                        0,
+                        Math.max(bounds.getMinY() - point.getY(), point.getY() - bounds.getMaxY()));
+        double dx =
+                Math.max(
+                        0,
+                        Math.max(bounds.getMinX() - point.getX(), point.getX() - bounds.getMaxX()));
+        return dy * 1000 + dx;
     }
 
-    private static Bounds place(Text text) {
+    private static Bounds sceneBounds(Text text) {
         return text.localToScene(text.getLayoutBounds());
     }
 
     private static Optional<Text> selectable(@Nullable Node node) {
-        for (var at = node; at != null; at = at.getParent()) {
-            if (at instanceof TextInputControl
-                    || at instanceof ButtonBase
-                    || at instanceof ComboBoxBase<?>
-                    || at instanceof TableColumnHeader
-                    || at instanceof GenericStyledArea<?, ?, ?>) {
+        for (var ancestor = node; ancestor != null; ancestor = ancestor.getParent()) {
+            if (ancestor instanceof TextInputControl
+                    || ancestor instanceof ButtonBase
+                    || ancestor instanceof ComboBoxBase<?>
+                    || ancestor instanceof TableColumnHeader
+                    || ancestor instanceof GenericStyledArea<?, ?, ?>) {
                 return Optional.empty();
             }
         }
@@ -200,7 +204,7 @@ public final class TextSelection extends Pane {
     }
 
     /// The list, the scrolled content or the part of a window in which one selects.
-    private static Parent pane(Text text) {
+    private static Parent selectionRoot(Text text) {
         var pane = text.getParent();
         while (pane.getParent() != null
                 && !(pane instanceof VirtualFlow<?>)
@@ -213,18 +217,18 @@ public final class TextSelection extends Pane {
     }
 
     /// The texts that are seen, as one reads them.
-    private static List<Text> texts(Parent pane) {
-        var all = new ArrayList<Text>();
-        collect(pane, all);
-        all.sort((one, other) -> {
-            var a = place(one);
-            var b = place(other);
-            double down = a.getMinY() - b.getMinY();
-            return Math.abs(down) > ONE_LINE
-                    ? Double.compare(down, 0)
+    private static List<Text> visibleTexts(Parent pane) {
+        var texts = new ArrayList<Text>();
+        collect(pane, texts);
+        texts.sort((one, other) -> {
+            var a = sceneBounds(one);
+            var b = sceneBounds(other);
+            double dy = a.getMinY() - b.getMinY();
+            return Math.abs(dy) > LINE_TOLERANCE
+                    ? Double.compare(dy, 0)
                     : Double.compare(a.getMinX(), b.getMinX());
         });
-        return all;
+        return texts;
     }
 
     private static void collect(Node node, List<Text> into) {

@@ -10,37 +10,37 @@ import javafx.scene.layout.StackPane;
 /// A scroll pane that fits a drawing to its viewport and zooms with Ctrl and the mouse wheel.
 public final class ZoomPane extends ScrollPane {
 
-    private static final double LARGEST = 4;
-    private static final double SMALLEST = 0.1;
+    private static final double MAX_SCALE = 4;
+    private static final double MIN_SCALE = 0.1;
 
     /// Text that is smaller is hard to read.
-    private static final double READABLE = 0.95;
+    private static final double MIN_READABLE_SCALE = 0.95;
 
-    private final StackPane middle = new StackPane();
+    private final StackPane holder = new StackPane();
     private Region drawing = new Region();
-    private final double smallestFitted;
-    private final double largestFitted;
-    private boolean fitted = true;
+    private final double minAutoScale;
+    private final double maxAutoScale;
+    private boolean autoFit = true;
 
     /// A pane for drawings that are to be read at first, even where they have to be scrolled then.
     public ZoomPane() {
-        this(READABLE, 1.4);
+        this(MIN_READABLE_SCALE, 1.4);
     }
 
-    /// @param smallestFitted no drawing is made smaller than this by itself
-    /// @param largestFitted nor larger than this
-    public ZoomPane(double smallestFitted, double largestFitted) {
-        this.smallestFitted = smallestFitted;
-        this.largestFitted = largestFitted;
+    /// @param minAutoScale no drawing is made smaller than this by itself
+    /// @param maxAutoScale nor larger than this
+    public ZoomPane(double minAutoScale, double maxAutoScale) {
+        this.minAutoScale = minAutoScale;
+        this.maxAutoScale = maxAutoScale;
         getStyleClass().add("zoom-pane");
-        setContent(middle);
+        setContent(holder);
         setPannable(true);
         setFitToWidth(true);
         setFitToHeight(true);
         viewportBoundsProperty()
                 .subscribe(() -> {
-                    if (fitted) {
-                        begin();
+                    if (autoFit) {
+                        applyAutoFit();
                     }
                 });
         addEventFilter(
@@ -56,8 +56,8 @@ public final class ZoomPane extends ScrollPane {
     /// Shows another drawing as large as is good to read.
     public void show(Region next) {
         drawing = next;
-        middle.getChildren().setAll(new Group(next));
-        begin();
+        holder.getChildren().setAll(new Group(next));
+        applyAutoFit();
     }
 
     /// Shows another drawing in the place of one like it: who has made that larger sees this so, too.
@@ -65,9 +65,9 @@ public final class ZoomPane extends ScrollPane {
         next.setScaleX(drawing.getScaleX());
         next.setScaleY(drawing.getScaleY());
         drawing = next;
-        middle.getChildren().setAll(new Group(next));
-        if (fitted) {
-            begin();
+        holder.getChildren().setAll(new Group(next));
+        if (autoFit) {
+            applyAutoFit();
         }
     }
 
@@ -76,64 +76,65 @@ public final class ZoomPane extends ScrollPane {
         Panes.afterLayout(
                 this,
                 () -> {
-                    var at = middle.sceneToLocal(drawing.localToScene(part));
-                    var room = getViewportBounds();
+                    var target = holder.sceneToLocal(drawing.localToScene(part));
+                    var viewport = getViewportBounds();
                     setHvalue(
-                            revealed(
+                            scrollValueShowing(
                                     getHvalue(),
-                                    at.getMinX(),
-                                    at.getMaxX(),
-                                    room.getWidth(),
-                                    middle.getWidth()));
+                                    target.getMinX(),
+                                    target.getMaxX(),
+                                    viewport.getWidth(),
+                                    holder.getWidth()));
                     setVvalue(
-                            revealed(
+                            scrollValueShowing(
                                     getVvalue(),
-                                    at.getMinY(),
-                                    at.getMaxY(),
-                                    room.getHeight(),
-                                    middle.getHeight()));
+                                    target.getMinY(),
+                                    target.getMaxY(),
+                                    viewport.getHeight(),
+                                    holder.getHeight()));
                 });
     }
 
-    private static double revealed(double value, double from, double to, double room, double all) {
-        double hidden = all - room;
+    private static double scrollValueShowing(
+            double value, double from, double to, double viewport, double contentSize) {
+        double hidden = contentSize - viewport;
         if (hidden <= 0) {
             return value;
         }
         double start = value * hidden;
-        boolean seen = from >= start && to <= start + room;
-        return seen ? value : Math.clamp(((from + to) / 2 - room / 2) / hidden, 0, 1);
+        boolean visible = from >= start && to <= start + viewport;
+        return visible ? value : Math.clamp(((from + to) / 2 - viewport / 2) / hidden, 0, 1);
     }
 
-    public void larger() {
+    public void zoomIn() {
         zoom(1.2);
     }
 
-    public void smaller() {
+    public void zoomOut() {
         zoom(1 / 1.2);
     }
 
     /// As large as it can be seen whole.
     public void fit() {
-        fitted = false;
-        scale(Math.clamp(whole(), SMALLEST, largestFitted));
+        autoFit = false;
+        scale(Math.clamp(scaleToFit(), MIN_SCALE, maxAutoScale));
     }
 
-    private void begin() {
-        fitted = true;
-        scale(Math.clamp(whole(), smallestFitted, largestFitted));
+    private void applyAutoFit() {
+        autoFit = true;
+        scale(Math.clamp(scaleToFit(), minAutoScale, maxAutoScale));
     }
 
-    private double whole() {
-        var room = getViewportBounds();
+    private double scaleToFit() {
+        var viewport = getViewportBounds();
         return Math.min(
-                room.getWidth() / Math.max(1, drawing.getMinWidth()),
-                room.getHeight() / Math.max(1, drawing.getMinHeight()));
+                viewport.getWidth() / Math.max(1, drawing.getMinWidth()),
+                viewport.getHeight() / Math.max(1, drawing.getMinHeight()));
     }
 
     private void zoom(double factor) {
-        fitted = false;
-        scale(Math.clamp(drawing.getScaleX() * factor, SMALLEST, LARGEST));
+        autoFit = false;
+        scale(Math.clamp(drawing.getScaleX() * factor, MIN_SCALE, MAX_SCALE));
     }
 
     private void scale(double factor) {

@@ -31,22 +31,22 @@ final class DifferencePane extends VBox {
                                 inspection
                                         .comparedProperty()
                                         .get()
-                                        .flatMap(other ->
-                                                model.visits()
+                                        .flatMap(pinned ->
+                                                model.tree()
                                                         .map(tree ->
                                                                 "Changes from the pinned state (%d) to the selected state (%d)%s"
                                                                         .formatted(
                                                                                 TraceTree.number(
-                                                                                        other
+                                                                                        pinned
                                                                                                 .depth()),
                                                                                 TraceTree.number(
                                                                                         tree.current()
                                                                                                 .depth()),
                                                                                 tree.current()
-                                                                                                        .way()
+                                                                                                        .pathFromRoot()
                                                                                                         .contains(
-                                                                                                                other)
-                                                                                                || other.way()
+                                                                                                                pinned)
+                                                                                                || pinned.pathFromRoot()
                                                                                                         .contains(
                                                                                                                 tree
                                                                                                                         .current())
@@ -55,21 +55,21 @@ final class DifferencePane extends VBox {
                                                                                               + " branch")))
                                         .orElse(""));
         inspection.comparedProperty().subscribe(update);
-        model.movesProperty().subscribe(update);
+        model.positionVersionProperty().subscribe(update);
         var close =
                 Buttons.icon(
                         Feather.X,
                         "Stop comparing",
                         () -> inspection.compareWith(Optional.empty()));
-        var head = new HBox(title, Panes.spacer(), close);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("tab-head");
+        var header = new HBox(title, Panes.spacer(), close);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("tab-head");
         var panes =
                 new SplitPane(
                         new StateView(inspection.difference()),
                         new NetworkView(inspection.difference()));
         panes.setDividerPositions(0.6);
         VBox.setVgrow(panes, Priority.ALWAYS);
-        getChildren().setAll(head, panes);
+        getChildren().setAll(header, panes);
     }
 }

@@ -13,24 +13,27 @@ public record ExplorationUpdate(
 
     /// Visits in this what was visited in what is explored now.
     public void replay(Subject subject) {
-        var shown = explore.sessionProperty().get();
-        if (shown.isEmpty()) {
+        var current = explore.sessionProperty().get();
+        if (current.isEmpty()) {
             explore.begin(subject);
             return;
         }
-        var before = shown.get();
+        var oldSession = current.get();
         var model = new ExploredModel(opener, subject.instance(), subject.plan());
-        threads.ask(
+        threads.submit(
                 () -> {
                     var initial = model.exploration(false).initial();
-                    var version = new VisitReplay(before.subject().instance(), model);
-                    var visits = version.replay(before.visits(), initial);
-                    return new ExplorationSession(subject, model, initial, visits);
+                    var treeReplay = new VisitReplay(oldSession.subject().instance(), model);
+                    var tree = treeReplay.replay(oldSession.tree(), initial);
+                    return new ExplorationSession(subject, model, initial, tree);
                 },
-                next -> {
+                newSession -> {
                     // Unless one has gone over to another exploration in the meantime.
-                    if (explore.sessionProperty().get().filter(before::is).isPresent()) {
-                        explore.open(next);
+                    if (explore.sessionProperty()
+                            .get()
+                            .filter(oldSession::hasSameTree)
+                            .isPresent()) {
+                        explore.open(newSession);
                     }
                 });
     }

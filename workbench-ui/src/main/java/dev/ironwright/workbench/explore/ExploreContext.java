@@ -9,14 +9,14 @@ import java.util.List;
 
 /// The callbacks and diagrams that the main window supplies to the Explore page.
 ///
-/// @param old whether the model or bounds have changed since the exploration began
-/// @param begin restarts with the current model
+/// @param outdated whether the model or bounds have changed since the exploration began
+/// @param restart restarts with the current model
 /// @param replay replays the explored steps against the current model
-/// @param onward searches exhaustively from the current state
+/// @param searchFromHere searches exhaustively from the current state
 /// @param diagrams alternatives to the sequence diagram
 public record ExploreContext(
-        ObservableValue<Boolean> old,
-        Runnable begin,
+        ObservableValue<Boolean> outdated,
+        Runnable restart,
         Runnable replay,
-        Command onward,
+        Command searchFromHere,
         List<Diagram> diagrams) {}

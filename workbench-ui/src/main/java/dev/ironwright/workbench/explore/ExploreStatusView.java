@@ -9,7 +9,7 @@ import dev.ironwright.workbench.explore.ShortestPathViewModel.State;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.explore.tree.Explorations;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.value.ObservableValue;
@@ -30,97 +30,106 @@ import java.util.List;
 /// errors.
 final class ExploreStatusView extends VBox {
 
-    private static final int SHOWN = 3;
-    private static final String HUNT =
+    private static final int MAX_VIOLATIONS_SHOWN = 3;
+    private static final String BUG_HUNT_HINT =
             "Manual bug hunt: take steps until a claim is violated, then save the"
                     + " path as your submission.";
 
     /// A text up to this length is never cut.
-    private static final int SHORT = 60;
+    private static final int MAX_UNTRUNCATED_LENGTH = 60;
 
     private final ExploreViewModel model;
-    private final ObservableValue<Boolean> old;
-    private final Runnable begin;
-    private final Runnable replay;
+    private final ObservableValue<Boolean> outdated;
+    private final Runnable onRestart;
+    private final Runnable onReplay;
 
-    /// @param old true when something else is open than what is explored
-    /// @param begin starts again with what is open
-    /// @param replay visits the same with what is open
+    /// @param outdated true when something else is open than what is explored
+    /// @param onRestart starts again with what is open
+    /// @param onReplay visits the same with what is open
     ExploreStatusView(
-            ExploreViewModel model, ObservableValue<Boolean> old, Runnable begin, Runnable replay) {
+            ExploreViewModel model,
+            ObservableValue<Boolean> outdated,
+            Runnable onRestart,
+            Runnable onReplay) {
         this.model = model;
-        this.old = old;
-        this.begin = begin;
-        this.replay = replay;
-        old.subscribe(_ -> show());
+        this.outdated = outdated;
+        this.onRestart = onRestart;
+        this.onReplay = onReplay;
+        outdated.subscribe(_ -> refresh());
         getStyleClass().add("standing");
         setMinHeight(USE_PREF_SIZE);
-        model.huntingProperty().subscribe(_ -> show());
-        model.movesProperty().subscribe(_ -> show());
-        model.marksProperty().subscribe(_ -> show());
-        model.problemProperty().subscribe(_ -> show());
-        model.way().stateProperty().subscribe(_ -> show());
-        model.playback().resultProperty().subscribe(_ -> show());
-        model.playback().runningProperty().subscribe(_ -> show());
-        model.scenario().questions().openedProperty().subscribe(_ -> show());
-        model.scenario().toldProperty().subscribe(_ -> show());
-        model.scenario().titleProperty().subscribe(_ -> show());
-        model.scenario().storyProperty().subscribe(_ -> show());
+        model.bugHuntProperty().subscribe(_ -> refresh());
+        model.positionVersionProperty().subscribe(_ -> refresh());
+        model.annotationVersionProperty().subscribe(_ -> refresh());
+        model.problemProperty().subscribe(_ -> refresh());
+        model.shortestPath().stateProperty().subscribe(_ -> refresh());
+        model.playback().resultProperty().subscribe(_ -> refresh());
+        model.playback().runningProperty().subscribe(_ -> refresh());
+        model.scenario().questions().openedProperty().subscribe(_ -> refresh());
+        model.scenario().messageProperty().subscribe(_ -> refresh());
+        model.scenario().titleProperty().subscribe(_ -> refresh());
+        model.scenario().descriptionProperty().subscribe(_ -> refresh());
     }
 
-    private void show() {
+    private void refresh() {
         var lines = new ArrayList<Node>();
-        tell(lines, model.problemProperty().get(), Feather.ALERT_TRIANGLE, "standing-bad");
-        if (old.getValue() && !model.presentingProperty().get()) {
+        addMessage(lines, model.problemProperty().get(), Feather.ALERT_TRIANGLE, "standing-bad");
+        if (outdated.getValue() && !model.presentingProperty().get()) {
             var line =
                     line(Feather.EDIT_3, "The model or its bounds have changed.", "standing-told");
-            var restart = Buttons.link("Restart", begin);
+            var restart = Buttons.link("Restart", onRestart);
             restart.setId("explore-anew");
-            var again = Buttons.link("Replay my steps", replay);
-            again.setId("explore-replay");
-            line.getChildren().addAll(again, restart);
+            var replayLink = Buttons.link("Replay my steps", onReplay);
+            replayLink.setId("explore-replay");
+            line.getChildren().addAll(replayLink, restart);
             lines.add(line);
         }
         model.explorations()
-                .left()
+                .previousExploration()
                 .filter(_ -> !model.presentingProperty().get())
-                .ifPresent(left -> lines.add(kept(left)));
-        if (model.huntingProperty().get()) {
-            lines.add(line(Feather.CROSSHAIR, HUNT, "standing-told"));
+                .ifPresent(previous -> lines.add(previousExplorationLine(previous)));
+        if (model.bugHuntProperty().get()) {
+            lines.add(line(Feather.CROSSHAIR, BUG_HUNT_HINT, "standing-told"));
         }
-        searching(lines);
-        tell(lines, model.playback().resultProperty().get(), Feather.INFO, "standing-told");
-        tell(lines, model.scenario().toldProperty().get(), Feather.BOOK_OPEN, "standing-told");
-        model.visits().map(ExplorationTree::current).ifPresent(here -> standing(lines, here));
+        addSearchStatus(lines);
+        addMessage(lines, model.playback().resultProperty().get(), Feather.INFO, "standing-told");
+        addMessage(
+                lines,
+                model.scenario().messageProperty().get(),
+                Feather.BOOK_OPEN,
+                "standing-told");
+        model.tree()
+                .map(ExplorationTree::current)
+                .ifPresent(current -> addStateDetails(lines, current));
         getChildren().setAll(lines);
         Panes.show(this, !lines.isEmpty());
     }
 
-    private HBox kept(Explorations.Place left) {
-        var name = left.session().subject().name();
+    private HBox previousExplorationLine(Explorations.Location previous) {
+        var name = previous.session().subject().name();
         var line =
                 line(
                         Feather.LAYERS,
                         "Your previous exploration is still available: %s, %,d states."
-                                .formatted(name, left.session().visits().count()),
+                                .formatted(name, previous.session().tree().count()),
                         "standing-told");
-        var back = Buttons.link("Switch back", () -> model.stand(left));
+        var back = Buttons.link("Switch back", () -> model.restorePosition(previous));
         back.setId("back-to-exploration");
         line.getChildren().add(back);
         return line;
     }
 
-    private static void tell(List<Node> lines, String text, Feather icon, String styleClass) {
+    private static void addMessage(List<Node> lines, String text, Feather icon, String styleClass) {
         if (!text.isEmpty()) {
             lines.add(line(icon, text, styleClass));
         }
     }
 
-    private void searching(List<Node> lines) {
-        switch (model.way().stateProperty().get()) {
+    private void addSearchStatus(List<Node> lines) {
+        switch (model.shortestPath().stateProperty().get()) {
             case State.Idle _ -> {}
-            case State.Searching(var aim, var census) -> {
-                var far =
+            case State.Searching(var target, var census) -> {
+                var statistics =
                         census.map(it ->
                                         ": %,d states, depth %d"
                                                 .formatted(it.distinct(), it.depth()))
@@ -128,16 +137,18 @@ final class ExploreStatusView extends VBox {
                 var text =
                         label(
                                 "Searching for the nearest state where %s%s"
-                                        .formatted(ShortestPathViewModel.words(aim), far));
+                                        .formatted(
+                                                ShortestPathViewModel.describe(target),
+                                                statistics));
                 HBox.setHgrow(text, Priority.ALWAYS);
-                var turning = new ProgressIndicator();
-                turning.setMaxSize(16, 16);
-                turning.setMinSize(16, 16);
-                var cancel = Buttons.link("Cancel", model.way()::cancel);
+                var spinner = new ProgressIndicator();
+                spinner.setMaxSize(16, 16);
+                spinner.setMinSize(16, 16);
+                var cancel = Buttons.link("Cancel", model.shortestPath()::cancel);
                 cancel.setId("cancel-way");
-                lines.add(styled(new HBox(10, turning, text, cancel), "standing-told"));
+                lines.add(styled(new HBox(10, spinner, text, cancel), "standing-told"));
             }
-            case State.Told(var text, var found) ->
+            case State.Finished(var text, var found) ->
                     lines.add(
                             line(
                                     found ? Feather.FAST_FORWARD : Feather.SLASH,
@@ -146,15 +157,20 @@ final class ExploreStatusView extends VBox {
         }
     }
 
-    private void standing(List<Node> lines, ExplorationNode here) {
+    private void addStateDetails(List<Node> lines, ExplorationNode current) {
         boolean presenting = model.presentingProperty().get();
-        var verdict = verdict(lines, here);
-        if (presenting && !here.beyond() && verdict.getStyleClass().contains("standing-calm")) {
-            lines.remove(verdict);
+        var resultLine = addClaimResults(lines, current);
+        if (presenting
+                && !current.outOfBounds()
+                && resultLine.getStyleClass().contains("standing-calm")) {
+            lines.remove(resultLine);
         }
-        here.way().stream()
+        current.pathFromRoot().stream()
                 .filter(node ->
-                        node.beyond() || node.standing().filter(it -> !it.admitted()).isPresent())
+                        node.outOfBounds()
+                                || node.claimResults()
+                                        .filter(it -> !it.satisfiesConstraints())
+                                        .isPresent())
                 .findFirst()
                 .ifPresent(first -> {
                     var label =
@@ -164,14 +180,14 @@ final class ExploreStatusView extends VBox {
                                     Icons.of(Feather.EXTERNAL_LINK));
                     label.setId("outside-bounds");
                     label.setMinWidth(USE_PREF_SIZE);
-                    verdict.getChildren().addAll(Panes.spacer(), label);
+                    resultLine.getChildren().addAll(Panes.spacer(), label);
                 });
         model.scenario()
                 .questions()
                 .lastAnswered()
-                .filter(it -> presenting && here.depth() <= it.position())
+                .filter(it -> presenting && current.depth() <= it.position())
                 .ifPresent(it ->
-                        tell(
+                        addMessage(
                                 lines,
                                 "Answer: in state %d, %s is %s."
                                         .formatted(
@@ -180,15 +196,17 @@ final class ExploreStatusView extends VBox {
                                                 it.line().answer().orElseThrow()),
                                 Feather.CHECK_CIRCLE,
                                 "standing-good"));
-        if (here.parent().isEmpty()) {
-            tell(lines, story(), Feather.BOOK_OPEN, "standing-note");
+        if (current.parent().isEmpty()) {
+            addMessage(lines, introduction(), Feather.BOOK_OPEN, "standing-note");
         }
-        here.lost().forEach(text -> tell(lines, text, Feather.SLASH, "standing-told"));
-        var remarks = here.remarks();
-        for (int i = 0; i < remarks.size(); i++) {
-            boolean isPrompt = i + 1 < remarks.size() && remarks.get(i + 1) instanceof Line.Ask;
-            if (remarks.get(i) instanceof Line.Note note && !isPrompt) {
-                tell(
+        current.droppedBranches()
+                .forEach(text -> addMessage(lines, text, Feather.SLASH, "standing-told"));
+        var annotations = current.annotations();
+        for (int i = 0; i < annotations.size(); i++) {
+            boolean isPrompt =
+                    i + 1 < annotations.size() && annotations.get(i + 1) instanceof Line.Ask;
+            if (annotations.get(i) instanceof Line.Note note && !isPrompt) {
+                addMessage(
                         lines,
                         note.text().replaceAll("(?<!\n)\n(?!\n)", " "),
                         Feather.MESSAGE_SQUARE,
@@ -198,48 +216,48 @@ final class ExploreStatusView extends VBox {
     }
 
     /// Adds the results of the claims, and returns their last line.
-    private HBox verdict(List<Node> lines, ExplorationNode here) {
-        if (here.standing().isEmpty()
+    private HBox addClaimResults(List<Node> lines, ExplorationNode current) {
+        if (current.claimResults().isEmpty()
                 || model.playback().runningProperty().get()
                         && !model.playback().playingProperty().get()) {
             lines.add(line(Feather.MORE_HORIZONTAL, "Checking claims…", "standing-calm"));
         } else {
-            var standing = here.standing().get();
-            broken(lines, standing);
-            if (!standing.goals().isEmpty()) {
+            var results = current.claimResults().get();
+            addViolations(lines, results);
+            if (!results.goals().isEmpty()) {
                 var line =
                         line(
                                 Feather.FLAG,
-                                "Goals reached: " + String.join(", ", standing.goals()),
+                                "Goals reached: " + String.join(", ", results.goals()),
                                 "standing-good");
                 var names = (Label) line.getChildren().getLast();
                 names.setWrapText(false);
-                Buttons.explain(names, names.getText());
+                Buttons.setHelp(names, names.getText());
                 lines.add(line);
-            } else if (standing.broken().isEmpty()) {
-                lines.add(line(Feather.CHECK, calm(standing), "standing-calm"));
+            } else if (results.violations().isEmpty()) {
+                lines.add(line(Feather.CHECK, noViolationMessage(results), "standing-calm"));
             }
         }
         return (HBox) lines.getLast();
     }
 
     /// The story of a scenario stands at its beginning.
-    private String story() {
+    private String introduction() {
         var title = model.scenario().titleProperty().get();
-        var story = model.scenario().storyProperty().get().replaceAll("\\s+", " ");
-        var between = title.matches(".*\\p{Punct}") ? " " : ". ";
-        return story.isBlank() || title.isBlank() ? title : title + between + story;
+        var story = model.scenario().descriptionProperty().get().replaceAll("\\s+", " ");
+        var separator = title.matches(".*\\p{Punct}") ? " " : ". ";
+        return story.isBlank() || title.isBlank() ? title : title + separator + story;
     }
 
-    private static String calm(Standing standing) {
+    private static String noViolationMessage(ClaimResults results) {
         return "No claim is violated here."
-                + (standing.isFinal() ? " The model may stop in this state." : "");
+                + (results.isFinal() ? " The model may stop in this state." : "");
     }
 
-    private void broken(List<Node> lines, Standing standing) {
+    private void addViolations(List<Node> lines, ClaimResults results) {
         var calls = model.subject().map(subject -> Calls.of(subject.instance()));
-        standing.broken().stream()
-                .limit(SHOWN)
+        results.violations().stream()
+                .limit(MAX_VIOLATIONS_SHOWN)
                 .forEach(it -> {
                     var tuple =
                             calls.map(c -> String.join("   ", c.arguments(it.tuple()))).orElse("");
@@ -252,12 +270,16 @@ final class ExploreStatusView extends VBox {
                     line.getChildren().add(evidence);
                     lines.add(line);
                 });
-        if (standing.broken().size() > SHOWN) {
-            var more = standing.broken().stream().skip(SHOWN).map(it -> it.property()).toList();
+        if (results.violations().size() > MAX_VIOLATIONS_SHOWN) {
+            var remaining =
+                    results.violations().stream()
+                            .skip(MAX_VIOLATIONS_SHOWN)
+                            .map(it -> it.property())
+                            .toList();
             lines.add(
                     line(
                             Feather.X_OCTAGON,
-                            "Also violated: " + String.join(", ", more),
+                            "Also violated: " + String.join(", ", remaining),
                             "standing-bad"));
         }
     }
@@ -276,7 +298,7 @@ final class ExploreStatusView extends VBox {
     private static Label label(String text) {
         var label = new Label(text);
         label.setWrapText(true);
-        label.setMinWidth(text.length() < SHORT ? USE_PREF_SIZE : 0);
+        label.setMinWidth(text.length() < MAX_UNTRUNCATED_LENGTH ? USE_PREF_SIZE : 0);
         label.setMinHeight(USE_PREF_SIZE);
         label.setMaxWidth(Double.MAX_VALUE);
         return label;

@@ -6,7 +6,7 @@ import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.services.Choosers;
-import dev.ironwright.workbench.services.Exploration.Aim;
+import dev.ironwright.workbench.services.Exploration.Target;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -28,18 +28,18 @@ import java.util.List;
 /// The Explore page's toolbar: navigation, undo, shortest-path search and scenario files.
 final class ExploreToolbar extends HBox {
 
-    private static final int MOST_STARTS = 200;
+    private static final int MAX_INITIAL_STATES = 200;
 
     /// Below this width, the menus show only their icons.
-    private static final double WIDE = 1400;
+    private static final double MIN_WIDTH_FOR_LABELS = 1400;
 
     /// A fixed width keeps the buttons in place while the state number grows.
-    private static final double PLACE_WIDTH = 118;
+    private static final double POSITION_WIDTH = 118;
 
     private final ExploreViewModel model;
     private final Label name = Panes.heading("");
-    private final Label place = new Label();
-    private final MenuButton starts = new MenuButton("Initial state");
+    private final Label positionLabel = new Label();
+    private final MenuButton initialStateMenu = new MenuButton("Initial state");
     private final Button back;
     private final Button forward;
     private final Button restart;
@@ -62,16 +62,16 @@ final class ExploreToolbar extends HBox {
         redo = Buttons.icon(Feather.CORNER_UP_RIGHT, "Redo (Ctrl+Shift+Z)", model::redo);
         undo.setId("explore-undo");
         redo.setId("explore-redo");
-        explorations = explorations();
+        explorations = explorationsMenu();
         restart.setId("explore-restart");
         back.setId("explore-back");
         forward.setId("explore-forward");
         name.setMinWidth(0);
-        place.getStyleClass().add("badge-quiet");
-        place.setMinWidth(USE_PREF_SIZE);
-        place.setPrefWidth(PLACE_WIDTH);
-        starts.getStyleClass().add("small");
-        starts.setOnShowing(_ -> offerStarts());
+        positionLabel.getStyleClass().add("badge-quiet");
+        positionLabel.setMinWidth(USE_PREF_SIZE);
+        positionLabel.setPrefWidth(POSITION_WIDTH);
+        initialStateMenu.getStyleClass().add("small");
+        initialStateMenu.setOnShowing(_ -> fillInitialStateMenu());
         getChildren()
                 .addAll(
                         name,
@@ -80,109 +80,117 @@ final class ExploreToolbar extends HBox {
                         forward,
                         undo,
                         redo,
-                        place,
+                        positionLabel,
                         explorations,
-                        starts,
+                        initialStateMenu,
                         Panes.spacer(),
                         new PlaybackBar(model.playback()),
                         Panes.spacer(),
-                        searchesAndScenarios(context.onward(), scenarios(choosers, library)),
+                        searchesAndScenarios(
+                                context.searchFromHere(), scenarioMenu(choosers, library)),
                         saveButton(choosers),
                         Buttons.icon(
                                 Feather.ROTATE_CCW,
                                 "Restart with the current model and bounds",
-                                context.begin()));
-        model.movesProperty().subscribe(_ -> tell());
-        model.initialProperty().subscribe(states -> Panes.show(starts, states.size() > 1));
-        tell();
+                                context.restart()));
+        model.positionVersionProperty().subscribe(_ -> updateControls());
+        model.initialStatesProperty()
+                .subscribe(states -> Panes.show(initialStateMenu, states.size() > 1));
+        updateControls();
     }
 
     private HBox searchesAndScenarios(Command search, MenuButton scenarios) {
-        var ways = ways();
-        var onward = onward(search);
-        Runnable hold =
+        var shortestPathMenu = shortestPathMenu();
+        var searchFromHereButton = searchFromHereButton(search);
+        Runnable updateVisibility =
                 () -> {
-                    boolean searches = !model.isHeld() && !model.presentingProperty().get();
-                    Panes.show(ways, searches);
-                    Panes.show(onward, searches);
+                    boolean canSearch =
+                            !model.isSearchDisabled() && !model.presentingProperty().get();
+                    Panes.show(shortestPathMenu, canSearch);
+                    Panes.show(searchFromHereButton, canSearch);
                 };
-        model.presentingProperty().subscribe((_, _) -> hold.run());
-        model.huntingProperty().subscribe(_ -> hold.run());
-        model.scenario().questions().openedProperty().subscribe(_ -> hold.run());
+        model.presentingProperty().subscribe((_, _) -> updateVisibility.run());
+        model.bugHuntProperty().subscribe(_ -> updateVisibility.run());
+        model.scenario().questions().openedProperty().subscribe(_ -> updateVisibility.run());
         widthProperty()
                 .subscribe(width -> {
                     var display =
-                            width.doubleValue() < WIDE
+                            width.doubleValue() < MIN_WIDTH_FOR_LABELS
                                     ? ContentDisplay.GRAPHIC_ONLY
                                     : ContentDisplay.LEFT;
-                    ways.setContentDisplay(display);
+                    shortestPathMenu.setContentDisplay(display);
                     scenarios.setContentDisplay(display);
                 });
-        var group = new HBox(4, onward, ways, scenarios);
+        var group = new HBox(4, searchFromHereButton, shortestPathMenu, scenarios);
         group.setAlignment(Pos.CENTER_LEFT);
         return group;
     }
 
-    private void tell() {
-        var visits = model.visits();
+    private void updateControls() {
+        var tree = model.tree();
         name.setText(model.subject().map(subject -> subject.name()).orElse(""));
-        place.setText(
-                visits.map(now ->
+        positionLabel.setText(
+                tree.map(current ->
                                 "State %d of %d"
                                         .formatted(
-                                                TraceTree.number(now.current().depth()),
-                                                now.path().size()))
+                                                TraceTree.number(current.current().depth()),
+                                                current.path().size()))
                         .orElse(""));
-        boolean first = visits.filter(now -> now.current().parent().isPresent()).isEmpty();
-        restart.setDisable(first);
-        back.setDisable(first);
+        boolean atRoot = tree.filter(current -> current.current().parent().isPresent()).isEmpty();
+        restart.setDisable(atRoot);
+        back.setDisable(atRoot);
         undo.setDisable(!model.explorations().canUndo());
         redo.setDisable(!model.explorations().canRedo());
-        Panes.show(explorations, model.explorations().all().size() > 1);
-        forward.setDisable(visits.filter(now -> now.current().recent().isPresent()).isEmpty());
+        Panes.show(explorations, model.explorations().locations().size() > 1);
+        forward.setDisable(
+                tree.filter(current -> current.current().recentChild().isPresent()).isEmpty());
     }
 
-    private MenuButton explorations() {
+    private MenuButton explorationsMenu() {
         var menu = menu("", Feather.LAYERS, "explorations");
         menu.setTooltip(Buttons.tooltip("Switch to another exploration"));
-        menu.getItems().add(none(""));
+        menu.getItems().add(disabledItem(""));
         menu.setOnShowing(_ ->
                 menu.getItems()
                         .setAll(
-                                model.explorations().all().stream()
-                                        .map(each -> item(words(each), () -> model.stand(each)))
+                                model.explorations().locations().stream()
+                                        .map(each ->
+                                                item(
+                                                        label(each),
+                                                        () -> model.restorePosition(each)))
                                         .toList()));
         return menu;
     }
 
-    private String words(Explorations.Place place) {
-        var tree = place.session().visits();
-        var here = model.visits().filter(tree::equals).isPresent();
-        var title = here ? model.scenario().titleProperty().get() : model.scenario().titleOf(tree);
+    private String label(Explorations.Location location) {
+        var tree = location.session().tree();
+        var isCurrent = model.tree().filter(tree::equals).isPresent();
+        var title =
+                isCurrent ? model.scenario().titleProperty().get() : model.scenario().titleOf(tree);
         return "%s%s: %,d visited%s"
                 .formatted(
-                        place.session().subject().name(),
+                        location.session().subject().name(),
                         title.isBlank() ? "" : ", " + title,
                         tree.count(),
-                        here ? " (shown)" : "");
+                        isCurrent ? " (shown)" : "");
     }
 
-    private void offerStarts() {
-        var states = model.initialProperty().get();
-        var lines = InitialStateLabels.lines(states.stream().limit(MOST_STARTS).toList());
-        starts.getItems().clear();
+    private void fillInitialStateMenu() {
+        var states = model.initialStatesProperty().get();
+        var lines = InitialStateLabels.lines(states.stream().limit(MAX_INITIAL_STATES).toList());
+        initialStateMenu.getItems().clear();
         for (int i = 0; i < lines.size(); i++) {
             int chosen = i;
-            starts.getItems().add(item(lines.get(i), () -> model.restart(chosen)));
+            initialStateMenu.getItems().add(item(lines.get(i), () -> model.restart(chosen)));
         }
-        if (states.size() > MOST_STARTS) {
-            var more = new MenuItem("and %,d more".formatted(states.size() - MOST_STARTS));
+        if (states.size() > MAX_INITIAL_STATES) {
+            var more = new MenuItem("and %,d more".formatted(states.size() - MAX_INITIAL_STATES));
             more.setDisable(true);
-            starts.getItems().add(more);
+            initialStateMenu.getItems().add(more);
         }
     }
 
-    private static Button onward(Command search) {
+    private static Button searchFromHereButton(Command search) {
         var button = search.button();
         button.setGraphic(null);
         button.getStyleClass().add("head-button");
@@ -190,72 +198,78 @@ final class ExploreToolbar extends HBox {
         return button;
     }
 
-    private MenuButton ways() {
+    private MenuButton shortestPathMenu() {
         var menu = menu("Shortest path to…", Feather.FAST_FORWARD, "ways");
         menu.setTooltip(
                 Buttons.tooltip("Find the shortest path from this state to a goal or violation"));
-        menu.setOnShowing(_ -> menu.getItems().setAll(aims()));
+        menu.setOnShowing(_ -> menu.getItems().setAll(targetItems()));
         // A menu without entries does not open, and so would never be filled.
-        menu.getItems().add(none(""));
+        menu.getItems().add(disabledItem(""));
         return menu;
     }
 
-    private List<MenuItem> aims() {
-        var aims = model.way().aims();
-        if (aims.isEmpty()) {
-            return List.of(none("The model has neither goals nor claims"));
+    private List<MenuItem> targetItems() {
+        var targets = model.shortestPath().targets();
+        if (targets.isEmpty()) {
+            return List.of(disabledItem("The model has neither goals nor claims"));
         }
         return FilteredItems.of(
-                aims.stream().map(aim -> item(words(aim), () -> model.way().seek(aim))).toList());
+                targets.stream()
+                        .map(target ->
+                                item(label(target), () -> model.shortestPath().search(target)))
+                        .toList());
     }
 
-    private static String words(Aim aim) {
-        return switch (aim) {
-            case Aim.Goal(var goal) -> "the goal " + goal;
-            case Aim.Failure(var claim) -> "a violation of " + claim;
-            case Aim.AnyFailure _ -> "a violation of any claim";
+    private static String label(Target target) {
+        return switch (target) {
+            case Target.Goal(var goal) -> "the goal " + goal;
+            case Target.Violation(var claim) -> "a violation of " + claim;
+            case Target.AnyViolation _ -> "a violation of any claim";
         };
     }
 
-    private MenuButton scenarios(Choosers choosers, ObservableValue<List<LibraryEntry>> library) {
+    private MenuButton scenarioMenu(
+            Choosers choosers, ObservableValue<List<LibraryEntry>> library) {
         var menu = menu("Scenarios", Feather.BOOK_OPEN, "scenarios");
         menu.setTooltip(Buttons.tooltip("Open a scenario and explore from any of its steps"));
-        menu.getItems().add(none(""));
+        menu.getItems().add(disabledItem(""));
         menu.setOnShowing(_ -> {
             menu.getItems()
                     .setAll(
                             item(
                                     "Open a file…",
                                     () -> choosers.scenario().ifPresent(model.scenario()::open)));
-            offer(menu, library.getValue());
+            addLibraryScenarios(menu, library.getValue());
         });
         return menu;
     }
 
     /// Those of the protocol that is explored, then the others, a menu for each protocol.
-    private void offer(MenuButton menu, List<LibraryEntry> library) {
-        var mine =
+    private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> library) {
+        var currentProtocol =
                 model.subject().map(subject -> subject.spec().replaceFirst(":.*$", "")).orElse("");
-        var told = library.stream().filter(each -> !each.tales().isEmpty()).toList();
-        if (!told.isEmpty()) {
+        var withScenarios = library.stream().filter(each -> !each.scenarios().isEmpty()).toList();
+        if (!withScenarios.isEmpty()) {
             menu.getItems().add(new SeparatorMenuItem());
         }
-        told.stream()
-                .filter(each -> each.name().equals(mine))
-                .forEach(each -> menu.getItems().addAll(tales(each)));
-        told.stream()
-                .filter(each -> !each.name().equals(mine))
+        withScenarios.stream()
+                .filter(each -> each.name().equals(currentProtocol))
+                .forEach(each -> menu.getItems().addAll(scenarioItems(each)));
+        withScenarios.stream()
+                .filter(each -> !each.name().equals(currentProtocol))
                 .forEach(each -> {
-                    var others = new Menu(each.name());
-                    others.getItems().addAll(tales(each));
-                    menu.getItems().add(others);
+                    var submenu = new Menu(each.name());
+                    submenu.getItems().addAll(scenarioItems(each));
+                    menu.getItems().add(submenu);
                 });
     }
 
-    private List<MenuItem> tales(LibraryEntry protocol) {
-        return protocol.tales().stream()
-                .map(tale ->
-                        item(tale.title(), () -> model.scenario().open(tale.name(), tale.text())))
+    private List<MenuItem> scenarioItems(LibraryEntry protocol) {
+        return protocol.scenarios().stream()
+                .map(scenario ->
+                        item(
+                                scenario.title(),
+                                () -> model.scenario().open(scenario.name(), scenario.text())))
                 .toList();
     }
 
@@ -277,7 +291,7 @@ final class ExploreToolbar extends HBox {
         return menu;
     }
 
-    private static MenuItem none(String text) {
+    private static MenuItem disabledItem(String text) {
         var item = new MenuItem(text);
         item.setDisable(true);
         return item;

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /// The Explore page, where the user steps through a model by clicking hosts, packets and actions.
 public final class ExploreView extends StackPane {
-    private static final double SIDE = 0.22;
+    private static final double SIDEBAR_FRACTION = 0.22;
     private static final double HOSTS_HEIGHT = 310;
 
     private final ExploreViewModel model;
@@ -50,11 +50,11 @@ public final class ExploreView extends StackPane {
 
     private final TabPane tabs;
     private final StackPane actions = new StackPane();
-    private final SplitPane side = vertical();
+    private final SplitPane side = verticalSplit();
     private final SplitPane details = new SplitPane();
-    private final SplitPane centre = vertical();
+    private final SplitPane centre = verticalSplit();
     private final SplitPane columns = new SplitPane();
-    private boolean placed;
+    private boolean dividersPositioned;
 
     public ExploreView(
             ExploreViewModel model,
@@ -73,7 +73,7 @@ public final class ExploreView extends StackPane {
                 new VBox(
                         hosts,
                         new ExploreStatusView(
-                                model, context.old(), context.begin(), context.replay()));
+                                model, context.outdated(), context.restart(), context.replay()));
         VBox.setVgrow(hosts, Priority.ALWAYS);
         side.getItems().setAll(actions, new VisitsView(model));
         side.setMinWidth(230);
@@ -84,33 +84,33 @@ public final class ExploreView extends StackPane {
         details.setMinHeight(90);
         centre.getItems().setAll(top, details);
         columns.getItems().setAll(side, centre);
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.COMPASS,
                         "No model to explore",
                         "Open a protocol from the library to step through it, or open a scenario"
                                 + " and continue from any of its steps.");
-        var stack = new StackPane(none, columns);
+        var stack = new StackPane(placeholder, columns);
         VBox.setVgrow(stack, Priority.ALWAYS);
         getChildren().add(new VBox(new ExploreToolbar(model, choosers, library, context), stack));
         Runnable update =
                 () -> {
                     var shown =
-                            model.visits().isPresent()
+                            model.tree().isPresent()
                                     || model.scenario().questions().question().isPresent()
                                     || !model.problemProperty().get().isEmpty()
-                                    || !model.scenario().toldProperty().get().isEmpty();
+                                    || !model.scenario().messageProperty().get().isEmpty();
                     Panes.show(columns, shown);
-                    Panes.show(none, !shown);
-                    arrange();
+                    Panes.show(placeholder, !shown);
+                    updateLayout();
                 };
-        model.movesProperty().subscribe(update);
+        model.positionVersionProperty().subscribe(update);
         model.problemProperty().subscribe(update);
         model.presentingProperty().subscribe(update);
         model.scenario().questions().openedProperty().subscribe(update);
-        model.scenario().toldProperty().subscribe(update);
+        model.scenario().messageProperty().subscribe(update);
         update.run();
-        addEventFilter(KeyEvent.KEY_PRESSED, this::present);
+        addEventFilter(KeyEvent.KEY_PRESSED, this::handlePresentationKey);
     }
 
     /// Takes the focus, so that keys work at once.
@@ -120,51 +120,51 @@ public final class ExploreView extends StackPane {
         } else {
             choices.focus();
         }
-        arrange();
+        updateLayout();
     }
 
     /// A presentation shows only the hosts, the diagram and a question about the next steps.
-    private void arrange() {
+    private void updateLayout() {
         boolean presenting = model.presentingProperty().get();
-        boolean asks =
+        boolean showsQuestion =
                 model.scenario().questions().question().isPresent()
                         && (!presenting
-                                || model.visits()
-                                        .filter(it -> it.current().recent().isPresent())
+                                || model.tree()
+                                        .filter(it -> it.current().recentChild().isPresent())
                                         .isEmpty());
         pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), presenting);
-        boolean changed = include(details, question, 0, presenting && asks);
-        changed |= include(details, tabs, details.getItems().size(), !presenting);
-        changed |= include(columns, side, 0, !presenting);
-        var shown = List.<Node>of(asks && !presenting ? question : choices);
+        boolean changed = setIncluded(details, question, 0, presenting && showsQuestion);
+        changed |= setIncluded(details, tabs, details.getItems().size(), !presenting);
+        changed |= setIncluded(columns, side, 0, !presenting);
+        var shown = List.<Node>of(showsQuestion && !presenting ? question : choices);
         if (!actions.getChildren().equals(shown)) {
             actions.getChildren().setAll(shown);
         }
-        if (presenting && !hosts.isFocusWithin() && !(asks && question.isFocusWithin())) {
+        if (presenting && !hosts.isFocusWithin() && !(showsQuestion && question.isFocusWithin())) {
             hosts.requestFocus();
         }
-        if ((changed || !placed) && getScene() != null && columns.isVisible()) {
-            placed = true;
+        if ((changed || !dividersPositioned) && getScene() != null && columns.isVisible()) {
+            dividersPositioned = true;
             // A split pane sets its own positions in the first layout of a new item.
-            Panes.afterLayout(this, () -> Panes.afterLayout(this, this::divide));
+            Panes.afterLayout(this, () -> Panes.afterLayout(this, this::positionDividers));
         }
     }
 
-    private void divide() {
+    private void positionDividers() {
         boolean presenting = model.presentingProperty().get();
-        boolean compares = model.inspection().comparedProperty().get().isPresent();
-        columns.setDividerPositions(SIDE);
+        boolean comparing = model.inspection().comparedProperty().get().isPresent();
+        columns.setDividerPositions(SIDEBAR_FRACTION);
         side.setDividerPositions(0.6);
         centre.setDividerPositions(
                 Math.clamp(HOSTS_HEIGHT / Math.max(1, centre.getHeight()), 0.35, 0.55));
-        details.setDividerPositions(presenting || compares ? 0.42 : 0.6);
+        details.setDividerPositions(presenting || comparing ? 0.42 : 0.6);
     }
 
-    private static boolean include(SplitPane split, Node item, int index, boolean wanted) {
-        if (split.getItems().contains(item) == wanted) {
+    private static boolean setIncluded(SplitPane split, Node item, int index, boolean included) {
+        if (split.getItems().contains(item) == included) {
             return false;
         }
-        if (wanted) {
+        if (included) {
             split.getItems().add(index, item);
         } else {
             split.getItems().remove(item);
@@ -173,7 +173,7 @@ public final class ExploreView extends StackPane {
     }
 
     /// Handles the keys that presentation remotes send.
-    private void present(KeyEvent event) {
+    private void handlePresentationKey(KeyEvent event) {
         if (!model.presentingProperty().get()
                 || event.getTarget() instanceof TextInputControl
                 || event.isAltDown()
@@ -191,7 +191,7 @@ public final class ExploreView extends StackPane {
         event.consume();
     }
 
-    private static SplitPane vertical() {
+    private static SplitPane verticalSplit() {
         var split = new SplitPane();
         split.setOrientation(Orientation.VERTICAL);
         return split;
@@ -203,8 +203,8 @@ public final class ExploreView extends StackPane {
                         "Code",
                         shown -> {
                             shown.subscribe(model.inspection()::showCode);
-                            shown.subscribe(
-                                    (_, now) -> details.setDividerPositions(now ? 0.75 : 0.6));
+                            shown.subscribe((_, enabled) ->
+                                    details.setDividerPositions(enabled ? 0.75 : 0.6));
                             return new SplitPane(
                                     new CodeSpotView(
                                             "Model", model.inspection().code().modelProperty(), 50),
@@ -219,12 +219,12 @@ public final class ExploreView extends StackPane {
                         diagram,
                         Stream.concat(others.stream(), Stream.of(code)).toList());
         var buttons = diagram.buttons();
-        choice.isFirst().subscribe(now -> Panes.show(buttons, now));
-        var head = new HBox(choice, Panes.spacer(), buttons);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        model.presentingProperty().subscribe(now -> Panes.show(head, !now));
-        return new VBox(head, choice.diagrams());
+        choice.isFirst().subscribe(enabled -> Panes.show(buttons, enabled));
+        var header = new HBox(choice, Panes.spacer(), buttons);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        model.presentingProperty().subscribe(enabled -> Panes.show(header, !enabled));
+        return new VBox(header, choice.diagrams());
     }
 
     private TabPane tabs() {
@@ -233,16 +233,16 @@ public final class ExploreView extends StackPane {
         VBox.setVgrow(state, Priority.ALWAYS);
         var packets = new Tab("Packets", new PacketsPane(model));
         var chains = new Tab("Chains", new ChainsView(model.chains()));
-        chains.selectedProperty().subscribe(model.chains()::watch);
-        var all =
+        chains.selectedProperty().subscribe(model.chains()::setVisible);
+        var tabPane =
                 new TabPane(
                         new Tab("State", new VBox(new WatchListView(model.path(), watches), state)),
                         packets,
                         new Tab("Scenario", new ScenarioView(model)),
                         chains);
-        all.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
-        all.getStyleClass().addAll("state-tabs", "explore-tabs");
-        all.setMinWidth(280);
+        tabPane.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabPane.getStyleClass().addAll("state-tabs", "explore-tabs");
+        tabPane.setMinWidth(280);
         model.choices()
                 .packets()
                 .subscribe(rows -> {
@@ -254,17 +254,17 @@ public final class ExploreView extends StackPane {
         model.inspection()
                 .comparedProperty()
                 .map(Optional::isPresent)
-                .subscribe((_, _) -> divide());
+                .subscribe((_, _) -> positionDividers());
         model.inspection()
                 .comparedProperty()
                 .subscribe(other -> {
                     if (other.isEmpty()) {
-                        all.getTabs().remove(difference);
-                    } else if (!all.getTabs().contains(difference)) {
-                        all.getTabs().addFirst(difference);
-                        all.getSelectionModel().select(difference);
+                        tabPane.getTabs().remove(difference);
+                    } else if (!tabPane.getTabs().contains(difference)) {
+                        tabPane.getTabs().addFirst(difference);
+                        tabPane.getSelectionModel().select(difference);
                     }
                 });
-        return all;
+        return tabPane;
     }
 }

@@ -15,11 +15,11 @@ import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Drawn;
+import dev.ironwright.workbench.trace.PathViewModel.Content;
 import dev.ironwright.workbench.trace.detail.ChainsViewModel;
 
 import javafx.beans.property.BooleanProperty;
@@ -40,25 +40,25 @@ import java.util.function.Function;
 /// and diagrams are then computed in the background.
 public final class ExploreViewModel {
 
-    private final Services.Explore explore;
+    private final Services.Explore opener;
     private final Threads threads;
     private final ReadOnlyObjectWrapper<Optional<ExplorationSession>> session =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<GlobalState>> initial =
+    private final ReadOnlyObjectWrapper<List<GlobalState>> initialStates =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyLongWrapper moves = new ReadOnlyLongWrapper();
-    private final ReadOnlyLongWrapper marks = new ReadOnlyLongWrapper();
+    private final ReadOnlyLongWrapper positionVersion = new ReadOnlyLongWrapper();
+    private final ReadOnlyLongWrapper annotationVersion = new ReadOnlyLongWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     private final ChoicesViewModel choices = new ChoicesViewModel(this::step);
-    private final PathViewModel path = new PathViewModel(this::goAlong);
+    private final PathViewModel path = new PathViewModel(this::moveAlongPath);
     private final ChainsViewModel chains;
     private final ExecutionDiagrams diagrams;
-    private final ShortestPathViewModel way;
+    private final ShortestPathViewModel shortestPath;
     private final ScenarioViewModel scenario;
     private final Explorations explorations = new Explorations();
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
-    private final BooleanProperty hunting = new SimpleBooleanProperty();
+    private final BooleanProperty bugHunt = new SimpleBooleanProperty();
     private final BooleanProperty presenting = new SimpleBooleanProperty();
     private String modelName = "";
 
@@ -66,17 +66,17 @@ public final class ExploreViewModel {
     private final BackgroundJob<Void> job;
 
     public ExploreViewModel(Services services, Threads threads, Outputs outputs) {
-        explore = services.explore();
+        opener = services.explore();
         this.threads = threads;
         job = new BackgroundJob<>(threads);
         chains = new ChainsViewModel(threads);
         diagrams = new ExecutionDiagrams(threads);
-        way = new ShortestPathViewModel(this, threads);
+        shortestPath = new ShortestPathViewModel(this, threads);
         scenario = new ScenarioViewModel(this, services, threads, outputs);
         playback = new PlaybackViewModel(this, threads);
-        inspection = new InspectionViewModel(services.coder(), threads);
-        hunting.subscribe((_, _) -> session.get().ifPresent(_ -> moved()));
-        presenting.subscribe((_, _) -> session.get().ifPresent(_ -> moved()));
+        inspection = new InspectionViewModel(services.codeGenerator(), threads);
+        bugHunt.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
+        presenting.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
     }
 
     ReadOnlyObjectProperty<Optional<ExplorationSession>> sessionProperty() {
@@ -84,7 +84,7 @@ public final class ExploreViewModel {
     }
 
     /// True when something is explored, or is just being opened.
-    public boolean begun() {
+    public boolean isOpen() {
         return opening || session.get().isPresent();
     }
 
@@ -92,23 +92,23 @@ public final class ExploreViewModel {
         return session.get().map(ExplorationSession::subject);
     }
 
-    public Optional<ExplorationTree> visits() {
-        return session.get().map(ExplorationSession::visits);
+    public Optional<ExplorationTree> tree() {
+        return session.get().map(ExplorationSession::tree);
     }
 
     /// A counter that changes whenever the tree or current state changes.
-    public ReadOnlyLongProperty movesProperty() {
-        return moves.getReadOnlyProperty();
+    public ReadOnlyLongProperty positionVersionProperty() {
+        return positionVersion.getReadOnlyProperty();
     }
 
     /// A counter that changes whenever claim results or notes change.
-    public ReadOnlyLongProperty marksProperty() {
-        return marks.getReadOnlyProperty();
+    public ReadOnlyLongProperty annotationVersionProperty() {
+        return annotationVersion.getReadOnlyProperty();
     }
 
     /// The initial states to choose from.
-    public ReadOnlyObjectProperty<List<GlobalState>> initialProperty() {
-        return initial.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<GlobalState>> initialStatesProperty() {
+        return initialStates.getReadOnlyProperty();
     }
 
     /// The latest model error, or an empty string.
@@ -132,8 +132,8 @@ public final class ExploreViewModel {
         return diagrams;
     }
 
-    public ShortestPathViewModel way() {
-        return way;
+    public ShortestPathViewModel shortestPath() {
+        return shortestPath;
     }
 
     public ScenarioViewModel scenario() {
@@ -155,7 +155,7 @@ public final class ExploreViewModel {
 
     /// Starts a new exploration at the first initial state.
     public void begin(Subject subject) {
-        var model = new ExploredModel(explore, subject.instance(), subject.plan());
+        var model = new ExploredModel(opener, subject.instance(), subject.plan());
         clear();
         job.start(
                 model.exploration(false)::initial,
@@ -169,10 +169,10 @@ public final class ExploreViewModel {
                                         model,
                                         states,
                                         new ExplorationTree(states.getFirst())));
-                        scenario.begun(subject, states.getFirst());
+                        scenario.startedFromModel(subject, states.getFirst());
                     }
                 },
-                this::fail);
+                this::showError);
     }
 
     /// Explores from the end of a trace.
@@ -183,23 +183,23 @@ public final class ExploreViewModel {
     /// Explores from one state of a trace. Reuses the tree if the model is the same, or if the
     /// trace continues one of its paths.
     public void begin(Subject subject, Trace trace, int state) {
-        var known = session.get().filter(now -> now.includes(subject));
-        if (known.isPresent()) {
+        var matching = session.get().filter(current -> current.includes(subject));
+        if (matching.isPresent()) {
             scenario.withoutUnsavedChanges(
-                    known.get().visits(), () -> follow(trace, nodes -> nodes.get(state)));
+                    matching.get().tree(), () -> addTrace(trace, nodes -> nodes.get(state)));
             return;
         }
-        var model = new ExploredModel(explore, subject.instance(), subject.plan());
+        var model = new ExploredModel(opener, subject.instance(), subject.plan());
         clear();
         job.start(
                 model.exploration(false)::initial,
                 states -> {
-                    var visits = new ExplorationTree(trace.initial());
-                    visits.go(visits.follow(trace).get(state));
-                    open(new ExplorationSession(subject, model, states, visits));
-                    scenario.found(subject, visits);
+                    var tree = new ExplorationTree(trace.initial());
+                    tree.moveTo(tree.addTrace(trace).get(state));
+                    open(new ExplorationSession(subject, model, states, tree));
+                    scenario.startedFromTrace(subject, tree);
                 },
-                this::fail);
+                this::showError);
     }
 
     /// Starts a new exploration from a scenario file.
@@ -211,12 +211,12 @@ public final class ExploreViewModel {
     /// Switches to the given exploration, retaining the previous one.
     void open(ExplorationSession next) {
         show(next);
-        moved();
+        positionChanged();
     }
 
-    private void show(ExplorationSession wanted) {
+    private void show(ExplorationSession next) {
         playback.pause();
-        var name = wanted.subject().instance().model().type().getName();
+        var name = next.subject().instance().model().type().getName();
         if (!name.equals(modelName)) {
             modelName = name;
             choices.filterProperty().set("");
@@ -224,12 +224,12 @@ public final class ExploreViewModel {
         }
         opening = false;
         problem.set("");
-        if (session.get().filter(wanted::is).isEmpty()) {
-            way.cancel();
-            session.get().ifPresent(before -> scenario.leave(before.visits()));
-            initial.set(wanted.initial());
-            session.set(Optional.of(wanted));
-            scenario.enter(wanted);
+        if (session.get().filter(next::hasSameTree).isEmpty()) {
+            shortestPath.cancel();
+            session.get().ifPresent(before -> scenario.leave(before.tree()));
+            initialStates.set(next.initial());
+            session.set(Optional.of(next));
+            scenario.enter(next);
         }
     }
 
@@ -240,32 +240,33 @@ public final class ExploreViewModel {
     /// Undoes the last step, jump or removal, or goes back to what was explored before.
     public void undo() {
         // What was begun last may have failed, or may not have come yet.
-        (session.get().isEmpty() ? explorations.here() : explorations.undo())
-                .ifPresent(this::stand);
+        (session.get().isEmpty() ? explorations.current() : explorations.undo())
+                .ifPresent(this::restorePosition);
     }
 
     public void redo() {
-        explorations.redo().ifPresent(this::stand);
+        explorations.redo().ifPresent(this::restorePosition);
     }
 
     /// Jumps to a position in any exploration.
-    void stand(Explorations.Place place) {
-        job.drop();
-        show(place.session());
-        place.session().visits().go(place.visit());
-        moved();
+    void restorePosition(Explorations.Location location) {
+        job.discard();
+        show(location.session());
+        location.session().tree().moveTo(location.node());
+        positionChanged();
     }
 
     /// Removes a visit from the tree, with all that was visited from it.
     public void remove(ExplorationNode branch) {
         session.get()
-                .ifPresent(now ->
-                        now.visits()
+                .ifPresent(current ->
+                        current.tree()
                                 .remove(branch)
                                 .ifPresent(removed -> {
-                                    var here = now.visits().current();
-                                    explorations.edited(removed, new Explorations.Place(now, here));
-                                    moved();
+                                    var node = current.tree().current();
+                                    explorations.recordEdit(
+                                            removed, new Explorations.Location(current, node));
+                                    positionChanged();
                                 }));
     }
 
@@ -275,31 +276,31 @@ public final class ExploreViewModel {
     }
 
     /// True while nothing may be searched from here: the bug is to be found by hand, or a question is open.
-    public boolean isHeld() {
-        return hunting.get() || scenario.questions().question().isPresent();
+    public boolean isSearchDisabled() {
+        return bugHunt.get() || scenario.questions().question().isPresent();
     }
 
     /// True while the bug is to be found by hand: no search shows a way.
-    public BooleanProperty huntingProperty() {
-        return hunting;
+    public BooleanProperty bugHuntProperty() {
+        return bugHunt;
     }
 
     private void clear() {
         opening = true;
         playback.pause();
-        playback.moved();
-        way.cancel();
-        session.get().ifPresent(before -> scenario.leave(before.visits()));
+        playback.positionChanged();
+        shortestPath.cancel();
+        session.get().ifPresent(before -> scenario.leave(before.tree()));
         session.set(Optional.empty());
-        initial.set(List.of());
+        initialStates.set(List.of());
         problem.set("");
         choices.clear();
         path.clear();
         chains.clear();
         diagrams.clear();
-        scenario.forget();
-        moves.set(moves.get() + 1);
-        job.drop();
+        scenario.reset();
+        positionVersion.set(positionVersion.get() + 1);
+        job.discard();
     }
 
     private void step(Choice.Step step) {
@@ -314,13 +315,13 @@ public final class ExploreViewModel {
     /// Takes a step, unless it belongs to an outdated action list or a question is open.
     public void take(Trace.Transition step) {
         situation()
-                .flatMap(now ->
-                        now.offers().stream()
+                .flatMap(situation ->
+                        situation.offers().stream()
                                 .filter(it -> it.transition().equals(step))
                                 .findFirst())
                 .ifPresent(offer -> {
-                    visits().orElseThrow().step(offer);
-                    moved();
+                    tree().orElseThrow().step(offer);
+                    positionChanged();
                 });
     }
 
@@ -330,128 +331,129 @@ public final class ExploreViewModel {
 
     /// Returns the subject of a search from the current state.
     public Optional<Subject> searchFromHere(Plan plan) {
-        return session.get().map(now -> now.searchFromCurrent(plan));
+        return session.get().map(current -> current.searchFromCurrent(plan));
     }
 
     public void back() {
         playback.pause();
         session.get()
-                .filter(now -> now.visits().current().parent().isPresent())
-                .ifPresent(now -> {
-                    now.visits().back();
-                    moved();
+                .filter(current -> current.tree().current().parent().isPresent())
+                .ifPresent(current -> {
+                    current.tree().back();
+                    positionChanged();
                 });
     }
 
     public void forward() {
         session.get()
-                .filter(now -> now.visits().current().recent().isPresent())
-                .ifPresent(now -> {
-                    now.visits().forward();
-                    moved();
+                .filter(current -> current.tree().current().recentChild().isPresent())
+                .ifPresent(current -> {
+                    current.tree().forward();
+                    positionChanged();
                 });
     }
 
     /// Goes back to the initial state; everything visited stays.
     public void restart() {
-        visits().ifPresent(now -> go(now.current().way().getFirst()));
+        tree().ifPresent(current -> moveTo(current.current().pathFromRoot().getFirst()));
     }
 
     /// Goes to the initial state at this place.
-    public void restart(int place) {
+    public void restart(int index) {
         session.get()
-                .filter(_ -> place >= 0 && place < initial.get().size())
-                .ifPresent(now -> {
-                    now.visits().begin(initial.get().get(place));
-                    moved();
+                .filter(_ -> index >= 0 && index < initialStates.get().size())
+                .ifPresent(current -> {
+                    current.tree().moveToRoot(initialStates.get().get(index));
+                    positionChanged();
                 });
     }
 
-    public void go(ExplorationNode node) {
+    public void moveTo(ExplorationNode node) {
         playback.pause();
         session.get()
-                .filter(now -> now.visits().current() != node)
-                .ifPresent(now -> {
-                    now.visits().go(node);
-                    moved();
+                .filter(current -> current.tree().current() != node)
+                .ifPresent(current -> {
+                    current.tree().moveTo(node);
+                    positionChanged();
                 });
     }
 
-    private void goAlong(int index) {
-        visits().map(ExplorationTree::path)
-                .filter(all -> index < all.size())
-                .ifPresent(all -> go(all.get(index)));
+    private void moveAlongPath(int index) {
+        tree().map(ExplorationTree::path)
+                .filter(nodes -> index < nodes.size())
+                .ifPresent(nodes -> moveTo(nodes.get(index)));
     }
 
-    /// Visits what a trace visits, and stands at its beginning or end as `at` picks from its visits.
-    void follow(Trace trace, Function<List<ExplorationNode>, ExplorationNode> at) {
-        visits().ifPresent(now -> {
-            var way = now.follow(trace);
-            now.go(at.apply(way));
-            moved();
+    /// Visits what a trace visits, and stands at its beginning or end as `selectNode` picks from its visits.
+    void addTrace(Trace trace, Function<List<ExplorationNode>, ExplorationNode> selectNode) {
+        tree().ifPresent(currentTree -> {
+            var nodes = currentTree.addTrace(trace);
+            currentTree.moveTo(selectNode.apply(nodes));
+            positionChanged();
         });
     }
 
     /// Notes changed.
-    void remarked() {
-        marks.set(marks.get() + 1);
+    void notesChanged() {
+        annotationVersion.set(annotationVersion.get() + 1);
     }
 
     /// Recomputes the actions, diagrams and claims for the current state.
-    void moved() {
-        job.drop();
-        var now = session.get().orElseThrow();
-        var here = now.visits().current();
-        explorations.stand(new Explorations.Place(now, here));
-        way.moved();
-        playback.moved();
-        choices.load(job, now, hunting.get(), this::fail);
-        moves.set(moves.get() + 1);
-        draw(now);
-        inspection.show(now, shownPath(now.visits()));
-        judge(now, now.visits().path());
+    void positionChanged() {
+        job.discard();
+        var current = session.get().orElseThrow();
+        var node = current.tree().current();
+        explorations.recordMove(new Explorations.Location(current, node));
+        shortestPath.positionChanged();
+        playback.positionChanged();
+        choices.load(job, current, bugHunt.get(), this::showError);
+        positionVersion.set(positionVersion.get() + 1);
+        updateDiagrams(current);
+        inspection.show(current, visiblePath(current.tree()));
+        evaluateClaims(current, current.tree().path());
     }
 
-    private List<ExplorationNode> shownPath(ExplorationTree tree) {
-        return presenting.get() ? tree.current().way() : tree.path();
+    private List<ExplorationNode> visiblePath(ExplorationTree tree) {
+        return presenting.get() ? tree.current().pathFromRoot() : tree.path();
     }
 
-    private void draw(ExplorationSession now) {
-        var whole = shownPath(now.visits());
-        var trace = whole.getLast().trace();
-        int at = now.visits().current().depth();
+    private void updateDiagrams(ExplorationSession current) {
+        var nodes = visiblePath(current.tree());
+        var trace = nodes.getLast().trace();
+        int selectedIndex = current.tree().current().depth();
         job.add(
-                () -> Drawn.of(now.subject().instance(), trace, at),
-                drawn -> {
-                    path.show(drawn, at);
-                    chains.show(now.subject().instance(), trace.states(), at);
-                    diagrams.show(now.subject().instance(), trace, at);
-                    path.fail(whole.getLast().broken());
+                () -> Content.of(current.subject().instance(), trace, selectedIndex),
+                content -> {
+                    path.show(content, selectedIndex);
+                    chains.show(current.subject().instance(), trace.states(), selectedIndex);
+                    diagrams.show(current.subject().instance(), trace, selectedIndex);
+                    path.setFailing(nodes.getLast().violatesClaim());
                 },
-                this::fail);
+                this::showError);
     }
 
     /// Evaluates the claims on each node that has no result yet.
-    private void judge(ExplorationSession now, List<ExplorationNode> visits) {
-        for (var node : visits) {
-            if (node.standing().isEmpty()) {
-                threads.ask(
-                        () -> now.standing(node),
-                        standing -> stand(node, standing),
+    private void evaluateClaims(ExplorationSession current, List<ExplorationNode> nodes) {
+        for (var node : nodes) {
+            if (node.claimResults().isEmpty()) {
+                threads.submit(
+                        () -> current.evaluateClaims(node),
+                        results -> storeClaimResults(node, results),
                         thrown -> problem.set(String.valueOf(thrown.getMessage())));
             }
         }
     }
 
-    private void stand(ExplorationNode node, Standing standing) {
-        node.stand(standing);
-        visits().map(now -> shownPath(now).getLast()).ifPresent(end -> path.fail(end.broken()));
-        marks.set(marks.get() + 1);
+    private void storeClaimResults(ExplorationNode node, ClaimResults results) {
+        node.setClaimResults(results);
+        tree().map(current -> visiblePath(current).getLast())
+                .ifPresent(end -> path.setFailing(end.violatesClaim()));
+        annotationVersion.set(annotationVersion.get() + 1);
     }
 
-    private void fail(Throwable thrown) {
+    private void showError(Throwable thrown) {
         opening = false;
         problem.set(String.valueOf(thrown.getMessage()));
-        choices.fail();
+        choices.showFailure();
     }
 }

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 final class FilteredItems {
 
     /// So many are seen at a glance.
-    private static final int FEW = 6;
+    private static final int MAX_ITEMS_WITHOUT_FILTER = 6;
 
     private FilteredItems() {}
 
     static List<MenuItem> of(List<MenuItem> items) {
-        if (items.size() <= FEW) {
+        if (items.size() <= MAX_ITEMS_WITHOUT_FILTER) {
             return items;
         }
         var filter = new TextField();
@@ -28,7 +28,7 @@ final class FilteredItems {
         filter.textProperty()
                 .subscribe(text -> {
                     var words = text.toLowerCase(Locale.ROOT).strip().split("\\s+");
-                    items.forEach(item -> item.setVisible(has(item, words)));
+                    items.forEach(item -> item.setVisible(matchesAll(item, words)));
                 });
         filter.setOnAction(_ ->
                 items.stream()
@@ -46,7 +46,7 @@ final class FilteredItems {
         return all;
     }
 
-    private static boolean has(MenuItem item, String... words) {
+    private static boolean matchesAll(MenuItem item, String... words) {
         var text = item.getText().toLowerCase(Locale.ROOT);
         return Stream.of(words).allMatch(text::contains);
     }

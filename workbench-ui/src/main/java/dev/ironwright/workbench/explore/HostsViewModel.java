@@ -20,7 +20,7 @@ public record HostsViewModel(ExploreViewModel explore) implements HostControls {
 
     @Override
     public ExplorationNode current() {
-        return explore.visits().orElseThrow().current();
+        return explore.tree().orElseThrow().current();
     }
 
     @Override
@@ -47,8 +47,8 @@ public record HostsViewModel(ExploreViewModel explore) implements HostControls {
                     new Explorations.Intervention(
                             node, node.interventions(), change.apply(node.interventions()));
             edit.redo();
-            explore.explorations().edited(edit, new Explorations.Place(session.get(), node));
-            explore.moved();
+            explore.explorations().recordEdit(edit, new Explorations.Location(session.get(), node));
+            explore.positionChanged();
         }
     }
 
@@ -57,7 +57,7 @@ public record HostsViewModel(ExploreViewModel explore) implements HostControls {
         explore.situation()
                 .ifPresent(situation ->
                         situation
-                                .loss(packet)
+                                .dropStep(packet)
                                 .ifPresentOrElse(
                                         it -> take(it.transition()),
                                         () -> intervene(it -> it.dropping(packet))));

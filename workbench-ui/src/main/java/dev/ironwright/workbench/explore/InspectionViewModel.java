@@ -28,12 +28,12 @@ public final class InspectionViewModel {
     private final ReadOnlyObjectWrapper<Optional<ExplorationNode>> compared =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<ExplorationSession> session = Optional.empty();
-    private List<ExplorationNode> watched = List.of();
+    private List<ExplorationNode> watchedPath = List.of();
     private boolean showsCode;
 
-    InspectionViewModel(Services.Coder coder, Threads threads) {
+    InspectionViewModel(Services.CodeGenerator generator, Threads threads) {
         watches = new WatchList(threads);
-        code = new CodeViewModel(coder, threads);
+        code = new CodeViewModel(generator, threads);
         job = new BackgroundJob<>(threads);
         difference.onlyChangesProperty().set(true);
     }
@@ -58,7 +58,7 @@ public final class InspectionViewModel {
 
     void compareWith(Optional<ExplorationNode> other) {
         compared.set(other);
-        compare();
+        updateDifference();
     }
 
     /// Code is generated only while its panes are visible.
@@ -68,38 +68,38 @@ public final class InspectionViewModel {
     }
 
     /// @param path the states that the diagram shows
-    void show(ExplorationSession now, List<ExplorationNode> path) {
-        session = Optional.of(now);
-        if (!path.equals(watched)) {
-            watched = path;
-            watches.follow(
-                    now.subject().model(), path.stream().map(ExplorationNode::state).toList());
+    void show(ExplorationSession current, List<ExplorationNode> path) {
+        session = Optional.of(current);
+        if (!path.equals(watchedPath)) {
+            watchedPath = path;
+            watches.evaluateAll(
+                    current.subject().model(), path.stream().map(ExplorationNode::state).toList());
         }
-        compareWith(compared.get().filter(now.visits().all()::contains));
+        compareWith(compared.get().filter(current.tree().nodes()::contains));
         locateCode();
     }
 
     private void locateCode() {
         session.filter(_ -> showsCode)
-                .ifPresent(now ->
+                .ifPresent(current ->
                         code.show(
-                                now.subject().model(),
-                                now.visits().current().transition().map(Trace.Transition::step)));
+                                current.subject().model(),
+                                current.tree().current().transition().map(Trace.Transition::step)));
     }
 
-    private void compare() {
-        job.drop();
+    private void updateDifference() {
+        job.discard();
         if (session.isPresent() && compared.get().isPresent()) {
             var other = compared.get().map(ExplorationNode::state);
-            var state = session.get().visits().current().state();
+            var state = session.get().tree().current().state();
             job.start(
                     () ->
-                            new PathViewModel.Drawn(
+                            new PathViewModel.Content(
                                     List.of(),
                                     Sequence.EMPTY,
                                     StateCard.of(other, state),
                                     PacketLine.of(other, state)),
-                    drawn -> difference.show(drawn, 0));
+                    content -> difference.show(content, 0));
         }
     }
 }

@@ -11,20 +11,22 @@ import javafx.scene.layout.VBox;
 final class PacketsPane extends VBox {
 
     PacketsPane(ExploreViewModel model) {
-        var idle = new CheckBox();
-        idle.setId("idle-packets");
-        idle.selectedProperty().bindBidirectional(model.choices().idlePacketsProperty());
-        var head = new HBox(idle);
-        head.getStyleClass().add("tab-head");
+        var showUndeliverable = new CheckBox();
+        showUndeliverable.setId("idle-packets");
+        showUndeliverable
+                .selectedProperty()
+                .bindBidirectional(model.choices().showUndeliverableProperty());
+        var header = new HBox(showUndeliverable);
+        header.getStyleClass().add("tab-head");
         var packets = new PacketsView(model);
         VBox.setVgrow(packets, Priority.ALWAYS);
-        getChildren().setAll(head, packets);
+        getChildren().setAll(header, packets);
         model.choices()
                 .packets()
                 .subscribe(_ -> {
-                    long count = model.choices().countIdle();
-                    idle.setText("Show undeliverable packets (%,d)".formatted(count));
-                    Panes.show(head, count > 0);
+                    long count = model.choices().countUndeliverable();
+                    showUndeliverable.setText("Show undeliverable packets (%,d)".formatted(count));
+                    Panes.show(header, count > 0);
                 });
     }
 }

@@ -43,7 +43,7 @@ final class PacketsView extends ListView<InFlight> {
                         Feather.MAIL,
                         "No packets to receive",
                         "No packet can be received in this state."));
-        model.choices().usefulPackets().subscribe(rows -> getItems().setAll(rows));
+        model.choices().visiblePackets().subscribe(rows -> getItems().setAll(rows));
     }
 
     private Optional<Instance> instance() {
@@ -63,23 +63,23 @@ final class PacketsView extends ListView<InFlight> {
             setGraphic(
                     empty || packet == null
                             ? null
-                            : instance().map(within -> line(packet, within)).orElse(null));
+                            : instance().map(instance -> line(packet, instance)).orElse(null));
         }
 
         private Node line(InFlight packet, Instance instance) {
             var message = label(packet.message(), "packet-message");
             message.setTooltip(Buttons.tooltip(packet.message()));
             var texts = new VBox(1, message, label(route(packet), "packet-route"));
-            if (!packet.hindrance().isEmpty()) {
-                var why = label("Not received: " + packet.hindrance(), "packet-route");
-                why.setTooltip(Buttons.tooltip(packet.hindrance()));
-                texts.getChildren().add(why);
+            if (!packet.blockReason().isEmpty()) {
+                var reason = label("Not received: " + packet.blockReason(), "packet-route");
+                reason.setTooltip(Buttons.tooltip(packet.blockReason()));
+                texts.getChildren().add(reason);
             }
             texts.setMinWidth(0);
             HBox.setHgrow(texts, Priority.ALWAYS);
-            var line = new HBox(6, sign(packet.kind()), texts);
+            var line = new HBox(6, changeMarker(packet.kind()), texts);
             if (packet.kind() != Field.Kind.REMOVED) {
-                line.getChildren().add(hands(packet, instance));
+                line.getChildren().add(buttons(packet, instance));
             }
             line.setAlignment(Pos.CENTER_LEFT);
             line.getStyleClass()
@@ -87,19 +87,19 @@ final class PacketsView extends ListView<InFlight> {
             return line;
         }
 
-        private HBox hands(InFlight packet, Instance instance) {
+        private HBox buttons(InFlight packet, Instance instance) {
             var drop =
                     Buttons.icon(
                             Feather.TRASH_2,
                             "Drop this packet",
                             () -> model.hosts().drop(packet.packet()));
-            var hands = new HBox(2, deliver(packet, instance), drop);
-            hands.setAlignment(Pos.CENTER_RIGHT);
-            hands.setMinWidth(USE_PREF_SIZE);
-            return hands;
+            var buttons = new HBox(2, deliverControl(packet, instance), drop);
+            buttons.setAlignment(Pos.CENTER_RIGHT);
+            buttons.setMinWidth(USE_PREF_SIZE);
+            return buttons;
         }
 
-        private Node deliver(InFlight packet, Instance instance) {
+        private Node deliverControl(InFlight packet, Instance instance) {
             var calls = Calls.of(instance);
             if (packet.deliveries().size() > 1) {
                 var menu = new MenuButton("Deliver");
@@ -107,14 +107,14 @@ final class PacketsView extends ListView<InFlight> {
                 packet.deliveries().forEach(step -> menu.getItems().add(item(step, calls)));
                 return menu;
             }
-            var only = packet.deliveries().stream().findFirst();
+            var delivery = packet.deliveries().stream().findFirst();
             var tip =
-                    only.map(step -> "Received by " + name(step, calls))
+                    delivery.map(step -> "Received by " + name(step, calls))
                             .orElse("No enabled action receives this packet");
-            var button = Buttons.labelled(Feather.LOG_IN, "Deliver", tip, () -> take(only));
+            var button = Buttons.labelled(Feather.LOG_IN, "Deliver", tip, () -> take(delivery));
             button.getStyleClass().addAll("small", "deliver");
-            button.setDisable(only.isEmpty());
-            return told(button);
+            button.setDisable(delivery.isEmpty());
+            return withTooltipWhenDisabled(button);
         }
 
         private MenuItem item(Trace.Transition step, Calls calls) {
@@ -143,7 +143,7 @@ final class PacketsView extends ListView<InFlight> {
     }
 
     /// A disabled button shows no tooltip of its own.
-    private static Node told(Button button) {
+    private static Node withTooltipWhenDisabled(Button button) {
         var holder = new StackPane(button);
         var help = button.getAccessibleHelp();
         if (help != null && button.isDisabled()) {
@@ -152,16 +152,16 @@ final class PacketsView extends ListView<InFlight> {
         return holder;
     }
 
-    private static Node sign(Field.Kind kind) {
+    private static Node changeMarker(Field.Kind kind) {
         var text =
                 switch (kind) {
                     case ADDED -> "+";
                     case REMOVED -> "−";
                     case SAME, CHANGED -> "";
                 };
-        var sign = label(text, "packet-sign");
-        sign.setMinWidth(10);
-        return sign;
+        var changeMarker = label(text, "packet-sign");
+        changeMarker.setMinWidth(10);
+        return changeMarker;
     }
 
     private static Label label(String text, String styleClass) {

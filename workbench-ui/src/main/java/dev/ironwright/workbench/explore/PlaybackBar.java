@@ -36,13 +36,13 @@ final class PlaybackBar extends HBox {
         speed.setBlockIncrement(1);
         speed.getStyleClass().add(Styles.SMALL);
         speed.setAccessibleText("Playback speed");
-        Buttons.explain(speed, "Playback speed, from 0.5 to 16 steps per second");
+        Buttons.setHelp(speed, "Playback speed, from 0.5 to 16 steps per second");
         var clock = new Timeline(new KeyFrame(Duration.seconds(1), _ -> model.tick()));
         clock.setCycleCount(Animation.INDEFINITE);
         clock.rateProperty().bind(speed.valueProperty().map(it -> Math.pow(2, it.doubleValue())));
-        playing.subscribe(now -> {
-            play.setGraphic(Icons.of(now ? Feather.PAUSE : Feather.PLAY));
-            if (now) {
+        playing.subscribe(isPlaying -> {
+            play.setGraphic(Icons.of(isPlaying ? Feather.PAUSE : Feather.PLAY));
+            if (isPlaying) {
                 clock.play();
             } else {
                 clock.stop();
@@ -75,7 +75,7 @@ final class PlaybackBar extends HBox {
         button.setId(id);
         button.getStyleClass().add("head-button");
         button.setOnAction(_ -> action.run());
-        Buttons.explain(button, tip);
+        Buttons.setHelp(button, tip);
         return button;
     }
 }

@@ -31,10 +31,12 @@ public final class PlaybackViewModel {
     private final SplittableRandom random = new SplittableRandom();
 
     /// A command that waits for the steps of the current state.
-    private Optional<Consumer<Situation>> waiting = Optional.empty();
+    private Optional<Consumer<Situation>> pendingCommand = Optional.empty();
 
     PlaybackViewModel(ExploreViewModel explore, Threads threads) {
-        explore.choices().knowingProperty().subscribe((_, _) -> waiting.ifPresent(this::whenReady));
+        explore.choices()
+                .statusProperty()
+                .subscribe((_, _) -> pendingCommand.ifPresent(this::whenReady));
         this.explore = explore;
         job = new BackgroundJob<>(threads);
     }
@@ -57,27 +59,33 @@ public final class PlaybackViewModel {
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.
     public void tick() {
         var situation = explore.situation();
-        var here = explore.visits().map(ExplorationTree::current);
-        if (running.get() || here.isEmpty() || !explore.choices().belongTo(here.get())) {
+        var current = explore.tree().map(ExplorationTree::current);
+        if (running.get() || current.isEmpty() || !explore.choices().isLoadedFor(current.get())) {
             return;
         }
-        var ahead =
-                here.get()
-                        .recent()
+        var nextOnPath =
+                current.get()
+                        .recentChild()
                         .filter(next ->
                                 next.interventions()
                                         .equals(
-                                                here.get()
+                                                current.get()
                                                         .interventions()
                                                         .after(
                                                                 next.transition()
                                                                         .orElseThrow()
                                                                         .step())));
-        if (ahead.isPresent()) {
+        if (nextOnPath.isPresent()) {
             explore.forward();
         } else if (situation.isPresent()) {
             var scheduler = Scheduler.playing(random.split());
-            start(_ -> now -> now == situation.get() ? scheduler.next(now) : Optional.empty(), "");
+            start(
+                    _ ->
+                            state ->
+                                    state == situation.get()
+                                            ? scheduler.next(state)
+                                            : Optional.empty(),
+                    "");
         }
     }
 
@@ -93,19 +101,19 @@ public final class PlaybackViewModel {
 
     void fireTimeout(HostId host) {
         start(
-                now -> Scheduler.timingOut(host, now),
+                state -> Scheduler.timingOut(host, state),
                 "A timeout of %s has no effect now.".formatted(host));
     }
 
-    /// @param idle the message for a run without steps
-    private void start(Function<Situation, Scheduler> scheduler, String idle) {
-        whenReady(now -> {
-            job.drop();
+    /// @param noStepsMessage the message for a run without steps
+    private void start(Function<Situation, Scheduler> scheduler, String noStepsMessage) {
+        whenReady(state -> {
+            job.discard();
             running.set(true);
             job.start(
-                    (control, _) -> scheduler.apply(now).run(now, control),
+                    (control, _) -> scheduler.apply(state).run(state, control),
                     _ -> {},
-                    steps -> finish(steps, idle),
+                    steps -> finish(steps, noStepsMessage),
                     thrown -> {
                         running.set(false);
                         playing.set(false);
@@ -115,33 +123,33 @@ public final class PlaybackViewModel {
     }
 
     private void whenReady(Consumer<Situation> command) {
-        waiting =
+        pendingCommand =
                 Optional.of(command)
                         .filter(_ ->
-                                explore.choices().knowingProperty().get()
-                                        == ChoicesViewModel.Knowing.WAITING);
+                                explore.choices().statusProperty().get()
+                                        == ChoicesViewModel.LoadStatus.WAITING);
         explore.situation().ifPresent(command);
     }
 
     void pause() {
-        waiting = Optional.empty();
+        pendingCommand = Optional.empty();
         playing.set(false);
     }
 
     /// Takes the steps of a run, which are undone together.
-    private void finish(List<Scheduler.Checked> steps, String idle) {
+    private void finish(List<Scheduler.CheckedStep> steps, String noStepsMessage) {
         running.set(false);
         if (steps.isEmpty()) {
-            result.set(idle);
+            result.set(noStepsMessage);
             return;
         }
-        var tree = explore.visits().orElseThrow();
+        var tree = explore.tree().orElseThrow();
         for (var step : steps) {
             tree.step(step.offer());
-            tree.current().stand(step.standing());
+            tree.current().setClaimResults(step.claimResults());
         }
-        explore.moved();
-        if (!steps.getLast().standing().broken().isEmpty()) {
+        explore.positionChanged();
+        if (!steps.getLast().claimResults().violations().isEmpty()) {
             playing.set(false);
         } else if (steps.size() == Scheduler.MAX_STEPS) {
             result.set("The system is not quiet after %d steps.".formatted(steps.size()));
@@ -149,8 +157,8 @@ public final class PlaybackViewModel {
     }
 
     /// Discards a run that started at another position.
-    void moved() {
-        job.drop();
+    void positionChanged() {
+        job.discard();
         running.set(false);
         result.set("");
     }

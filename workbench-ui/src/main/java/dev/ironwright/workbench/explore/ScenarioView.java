@@ -15,7 +15,7 @@ final class ScenarioView extends VBox {
 
     private final ExploreViewModel model;
     private final TextArea note = area("Add a note", 4);
-    private boolean showing;
+    private boolean updating;
 
     ScenarioView(ExploreViewModel model) {
         this.model = model;
@@ -24,24 +24,24 @@ final class ScenarioView extends VBox {
         title.setId("story-title");
         title.setPromptText("Scenario title");
         title.textProperty().bindBidirectional(model.scenario().titleProperty());
-        var story = area("Describe the scenario", 5);
-        story.textProperty().bindBidirectional(model.scenario().storyProperty());
+        var description = area("Describe the scenario", 5);
+        description.textProperty().bindBidirectional(model.scenario().descriptionProperty());
         note.setId("story-note");
-        note.textProperty().subscribe(this::note);
+        note.textProperty().subscribe(this::saveNote);
         var command =
                 CopyField.block(
                         model.scenario().commandProperty(),
                         "Replays the saved scenario in a terminal, from the project folder.");
-        VBox.setVgrow(story, Priority.SOMETIMES);
+        VBox.setVgrow(description, Priority.SOMETIMES);
         VBox.setVgrow(note, Priority.SOMETIMES);
         getChildren()
                 .addAll(
                         field("Title", title),
-                        field("Description", story),
+                        field("Description", description),
                         field("Note on the selected state", note),
                         field("Equivalent command", command),
                         hint());
-        model.movesProperty().subscribe(_ -> show());
+        model.positionVersionProperty().subscribe(_ -> show());
     }
 
     private static Label hint() {
@@ -54,20 +54,20 @@ final class ScenarioView extends VBox {
         return hint;
     }
 
-    private void note(String text) {
-        if (!showing) {
-            model.scenario().note(text);
+    private void saveNote(String text) {
+        if (!updating) {
+            model.scenario().setNote(text);
         }
     }
 
     private void show() {
-        var text = model.visits().map(now -> String.join("\n", now.current().notes())).orElse("");
+        var text = model.tree().map(tree -> String.join("\n", tree.current().notes())).orElse("");
         if (!text.equals(note.getText().strip())) {
-            showing = true;
+            updating = true;
             note.setText(text);
-            showing = false;
+            updating = false;
         }
-        note.setDisable(model.visits().isEmpty());
+        note.setDisable(model.tree().isEmpty());
     }
 
     private static TextArea area(String prompt, int rows) {

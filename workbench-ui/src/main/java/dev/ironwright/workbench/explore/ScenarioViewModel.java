@@ -51,20 +51,20 @@ public final class ScenarioViewModel {
     private final Threads threads;
     private final Outputs outputs;
     private final StringProperty title = new SimpleStringProperty("");
-    private final StringProperty story = new SimpleStringProperty("");
-    private final ReadOnlyStringWrapper told = new ReadOnlyStringWrapper("");
+    private final StringProperty description = new SimpleStringProperty("");
+    private final ReadOnlyStringWrapper message = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper command = new ReadOnlyStringWrapper("");
-    private final Map<ExplorationTree, Tale> tales = new HashMap<>();
+    private final Map<ExplorationTree, Metadata> metadataByTree = new HashMap<>();
 
     /// What was written about each exploration when it was opened from a file or saved last.
     private final Map<ExplorationTree, Contents> saved = new HashMap<>();
 
     private final ScenarioQuestions questions;
-    private String beginning = "";
+    private String baseCommand = "";
     private final BackgroundJob<Void> job;
 
-    private record Tale(String title, String story, String command, String beginning) {
-        private static final Tale NONE = new Tale("", "", "", "");
+    private record Metadata(String title, String description, String command, String baseCommand) {
+        private static final Metadata NONE = new Metadata("", "", "", "");
     }
 
     /// The parts of an exploration that closing the window would discard.
@@ -88,7 +88,7 @@ public final class ScenarioViewModel {
         this.services = services;
         this.threads = threads;
         job = new BackgroundJob<>(threads);
-        questions = new ScenarioQuestions(threads, this::reveal);
+        questions = new ScenarioQuestions(threads, this::showUnlockedStates);
     }
 
     /// The questions of an opened scenario.
@@ -100,13 +100,13 @@ public final class ScenarioViewModel {
         return title;
     }
 
-    public StringProperty storyProperty() {
-        return story;
+    public StringProperty descriptionProperty() {
+        return description;
     }
 
     /// What came of opening or saving, in words; empty when there is nothing to tell.
-    public ReadOnlyStringProperty toldProperty() {
-        return told.getReadOnlyProperty();
+    public ReadOnlyStringProperty messageProperty() {
+        return message.getReadOnlyProperty();
     }
 
     /// The command line that tells the same; empty while nothing is explored.
@@ -116,92 +116,96 @@ public final class ScenarioViewModel {
 
     /// Remembers what is told of an exploration until one comes back to it.
     void leave(ExplorationTree tree) {
-        tales.put(tree, new Tale(title.get(), story.get(), command.get(), beginning));
+        metadataByTree.put(
+                tree, new Metadata(title.get(), description.get(), command.get(), baseCommand));
     }
 
     /// Tells of an exploration what was told of it before.
     void enter(ExplorationSession session) {
-        forget();
-        var tale = tales.getOrDefault(session.visits(), Tale.NONE);
-        title.set(tale.title());
-        story.set(tale.story());
-        beginning = tale.beginning();
-        command.set(tale.command());
-        questions.enter(session.visits());
-        if (tales.containsKey(session.visits()) && tale.command().isEmpty()) {
-            begun(session.subject(), session.initial().getFirst());
+        reset();
+        var metadata = metadataByTree.getOrDefault(session.tree(), Metadata.NONE);
+        title.set(metadata.title());
+        description.set(metadata.description());
+        baseCommand = metadata.baseCommand();
+        command.set(metadata.command());
+        questions.enter(session.tree());
+        if (metadataByTree.containsKey(session.tree()) && metadata.command().isEmpty()) {
+            startedFromModel(session.subject(), session.initial().getFirst());
         }
     }
 
     /// The title that an exploration had when one left it; empty when it had none.
     String titleOf(ExplorationTree tree) {
-        return tales.getOrDefault(tree, Tale.NONE).title();
+        return metadataByTree.getOrDefault(tree, Metadata.NONE).title();
     }
 
     /// Returns a command that switches to an exploration with unsaved steps or notes, if there is one.
-    public Optional<Runnable> unsaved() {
-        return explore.explorations().all().stream()
-                .filter(each -> unsaved(each.session().visits()))
+    public Optional<Runnable> findUnsaved() {
+        return explore.explorations().locations().stream()
+                .filter(each -> unsaved(each.session().tree()))
                 .findFirst()
-                .map(each -> () -> explore.stand(each));
+                .map(each -> () -> explore.restorePosition(each));
     }
 
     private boolean unsaved(ExplorationTree tree) {
-        return !written(tree).isCoveredBy(saved.getOrDefault(tree, Contents.NONE));
+        return !contentsOf(tree).isCoveredBy(saved.getOrDefault(tree, Contents.NONE));
     }
 
-    private Contents written(ExplorationTree tree) {
-        var shown = explore.visits().filter(tree::equals).isPresent();
-        var tale = tales.getOrDefault(tree, Tale.NONE);
-        var head = shown ? title.get() + "\n" + story.get() : tale.title() + "\n" + tale.story();
-        var notes = tree.all().stream().flatMap(node -> node.notes().stream()).toList();
+    private Contents contentsOf(ExplorationTree tree) {
+        var isCurrent = explore.tree().filter(tree::equals).isPresent();
+        var metadata = metadataByTree.getOrDefault(tree, Metadata.NONE);
+        var heading =
+                isCurrent
+                        ? title.get() + "\n" + description.get()
+                        : metadata.title() + "\n" + metadata.description();
+        var notes = tree.nodes().stream().flatMap(node -> node.notes().stream()).toList();
         return new Contents(
-                (head + "\n" + String.join("\n", notes)).strip(),
-                tree.all().stream().filter(node -> node.depth() > 0).collect(Collectors.toSet()),
-                tree.all().stream()
-                        .filter(node -> !node.interventions().equals(node.inherited()))
+                (heading + "\n" + String.join("\n", notes)).strip(),
+                tree.nodes().stream().filter(node -> node.depth() > 0).collect(Collectors.toSet()),
+                tree.nodes().stream()
+                        .filter(node -> !node.interventions().equals(node.inheritedInterventions()))
                         .collect(Collectors.toMap(node -> node, ExplorationNode::interventions)));
     }
 
-    void forget() {
-        job.drop();
+    void reset() {
+        job.discard();
         title.set("");
-        story.set("");
-        told.set("");
+        description.set("");
+        message.set("");
         command.set("");
-        beginning = "";
+        baseCommand = "";
         questions.leave();
     }
 
     /// Exploring began with the model alone.
-    void begun(Subject subject, GlobalState initial) {
+    void startedFromModel(Subject subject, GlobalState initial) {
         job.add(
-                () -> beginning(subject, initial),
-                words -> {
+                () -> commandForInitialState(subject, initial),
+                text -> {
                     if (command.get().isEmpty()) {
-                        beginning = words;
-                        command.set(words);
+                        baseCommand = text;
+                        command.set(text);
                     }
                 },
-                thrown -> told.set(String.valueOf(thrown.getMessage())));
+                thrown -> message.set(String.valueOf(thrown.getMessage())));
     }
 
     /// A way on was found from the initial state.
     ///
     /// @param option what finds it on the command line, such as `--goal NAME`
-    void wentOn(String option) {
-        if (!beginning.isEmpty()) {
-            command.set((beginning + " " + option).strip());
+    void appendSearchOption(String option) {
+        if (!baseCommand.isEmpty()) {
+            command.set((baseCommand + " " + option).strip());
         }
     }
 
     /// Exploring began with what a check has found.
-    void found(Subject subject, ExplorationTree tree) {
-        saved.put(tree, written(tree));
+    void startedFromTrace(Subject subject, ExplorationTree tree) {
+        saved.put(tree, contentsOf(tree));
         command.set(subject.command());
     }
 
-    private static String beginning(Subject subject, GlobalState initial) {
+    private static String commandForInitialState(Subject subject, GlobalState initial) {
         var start =
                 Scenario.of(
                         "", "", subject.spec(), subject.instance(), new Trace(initial, List.of()));
@@ -233,15 +237,15 @@ public final class ScenarioViewModel {
         });
     }
 
-    private void open(Threads.Task<OpenedScenario> task) {
-        told.set("");
+    private void open(Threads.Task<OpenedScenario> serializationTask) {
+        message.set("");
         job.start(
                 () -> {
-                    var opened = task.run();
+                    var opened = serializationTask.run();
                     return Map.entry(opened, TreeReader.read(opened));
                 },
-                read -> adopt(read.getKey(), read.getValue()),
-                thrown -> told.set("The scenario cannot be opened: " + thrown.getMessage()));
+                loadedTree -> showScenario(loadedTree.getKey(), loadedTree.getValue()),
+                thrown -> message.set("The scenario cannot be opened: " + thrown.getMessage()));
     }
 
     private OpenedScenario open(Scenario scenario, String spec, String name) {
@@ -258,27 +262,28 @@ public final class ScenarioViewModel {
 
     /// Stands at the beginning, so that one can go through it step by step; at the first question when not
     /// even the beginning is to be seen before it.
-    private void adopt(OpenedScenario opened, Optional<ExplorationTree> read) {
+    private void showScenario(OpenedScenario opened, Optional<ExplorationTree> loadedTree) {
         var replayed = opened.replayed();
         if (replayed.trace().isEmpty() && replayed.stop().isPresent()) {
-            told.set("The scenario cannot be replayed: " + String.join("\n", replayed.problems()));
+            message.set(
+                    "The scenario cannot be replayed: " + String.join("\n", replayed.problems()));
             return;
         }
         if (replayed.trace().isEmpty()) {
             explore.close();
-            questions.ask(opened, Optional.empty());
+            questions.start(opened, Optional.empty());
             return;
         }
-        var tree = read.orElseThrow();
+        var tree = loadedTree.orElseThrow();
         explore.open(
                 new ExplorationSession(opened.subject(), opened.model(), opened.initial(), tree));
-        questions.ask(opened, Optional.of(tree));
+        questions.start(opened, Optional.of(tree));
         title.set(opened.scenario().title());
-        story.set(opened.scenario().story());
-        saved.put(tree, written(tree));
-        beginning = "";
+        description.set(opened.scenario().story());
+        saved.put(tree, contentsOf(tree));
+        baseCommand = "";
         command.set(opened.subject().command());
-        told.set(
+        message.set(
                 replayed.passed()
                         ? ""
                         : "The scenario does not match the model: "
@@ -286,54 +291,54 @@ public final class ScenarioViewModel {
     }
 
     /// Shows the states that an answer unlocks. A presentation advances by one step only.
-    private void reveal(OpenedScenario opened) {
-        var tree = explore.visits();
+    private void showUnlockedStates(OpenedScenario opened) {
+        var tree = explore.tree();
         var trace = opened.replayed().trace();
         if (tree.isEmpty() || trace.isEmpty()) {
-            questions.ask(opened, Optional.empty());
+            questions.start(opened, Optional.empty());
             open(() -> opened);
             return;
         }
-        questions.ask(opened, tree);
+        questions.start(opened, tree);
         if (explore.presentingProperty().get()) {
             int next = tree.get().current().depth() + 1;
             withoutUnsavedChanges(
                     tree.get(),
                     () -> {
                         TreeReader.extend(opened, tree.get());
-                        explore.follow(
+                        explore.addTrace(
                                 trace.get(), nodes -> nodes.get(Math.min(next, nodes.size() - 1)));
                     });
             return;
         }
         TreeReader.extend(opened, tree.get());
-        explore.follow(trace.get(), List::getLast);
+        explore.addTrace(trace.get(), List::getLast);
         if (opened.replayed().next().isEmpty()) {
-            told.set("All questions are answered. Continue exploring, or save your answers.");
+            message.set("All questions are answered. Continue exploring, or save your answers.");
         }
     }
 
     /// Notes something to where one stands, instead of what was noted there; nothing for a blank text.
-    public void note(String text) {
-        explore.visits()
+    public void setNote(String text) {
+        explore.tree()
                 .ifPresent(tree -> {
-                    var here = tree.current();
-                    here.forgetNotes();
+                    var node = tree.current();
+                    node.clearNotes();
                     if (!text.isBlank()) {
-                        here.remark(new Line.Note(0, text.strip()));
+                        node.annotate(new Line.Note(0, text.strip()));
                     }
-                    explore.remarked();
+                    explore.notesChanged();
                 });
     }
 
     /// Prompts for a file, and saves the tree there.
     public void saveAs(Choosers choosers) {
-        var words =
+        var fileName =
                 title.get()
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", "");
-        choosers.saveScenario((words.isEmpty() ? "my" : words) + ".scenario")
+        choosers.saveScenario((fileName.isEmpty() ? "my" : fileName) + ".scenario")
                 .ifPresent(file -> save(file, () -> saveAs(choosers)));
     }
 
@@ -342,57 +347,57 @@ public final class ScenarioViewModel {
         boolean wasSaved = !unsaved(tree);
         change.run();
         if (wasSaved) {
-            saved.put(tree, written(tree));
+            saved.put(tree, contentsOf(tree));
         }
-        told.set("");
+        message.set("");
     }
 
     /// Writes the whole tree to a file, as a scenario of the current path.
     ///
-    /// @param elsewhere asks for another file, when this one should not be replaced
-    public void save(Path file, Runnable elsewhere) {
+    /// @param chooseAnotherFile asks for another file, when this one should not be replaced
+    public void save(Path file, Runnable chooseAnotherFile) {
         explore.sessionProperty()
                 .get()
-                .ifPresent(now ->
-                        threads.ask(
-                                task(now, file),
+                .ifPresent(session ->
+                        threads.submit(
+                                serializationTask(session, file),
                                 text ->
                                         outputs.write(
                                                 Map.of(file, text),
-                                                new Outputs.After(
-                                                        () -> saved(file, now.visits()),
+                                                new Outputs.Callbacks(
+                                                        () -> markSaved(file, session.tree()),
                                                         this::unsaved,
-                                                        elsewhere)),
+                                                        chooseAnotherFile)),
                                 this::unsaved));
     }
 
-    private void saved(Path file, ExplorationTree tree) {
-        saved.put(tree, written(tree));
-        beginning = "";
+    private void markSaved(Path file, ExplorationTree tree) {
+        saved.put(tree, contentsOf(tree));
+        baseCommand = "";
         command.set(new CommandLineBuilder("scenario").parameter(file.toString()).toString());
-        told.set("Saved: " + file);
+        message.set("Saved: " + file);
     }
 
     private void unsaved(Throwable thrown) {
-        told.set("The scenario cannot be saved: " + thrown.getMessage());
+        message.set("The scenario cannot be saved: " + thrown.getMessage());
     }
 
-    private Threads.Task<String> task(ExplorationSession now, Path file) {
-        var writer = new TreeWriter(now);
-        var unseen = questions.ahead(now.visits());
-        var heading = title.get().isBlank() ? nameOf(file) : title.get();
-        var about = story.get();
+    private Threads.Task<String> serializationTask(ExplorationSession session, Path file) {
+        var writer = new TreeWriter(session);
+        var hiddenLines = questions.hiddenLines(session.tree());
+        var heading = title.get().isBlank() ? titleFromFileName(file) : title.get();
+        var descriptionText = description.get();
         // A model in or below the scenario's folder is named relative to it.
         var folder = file.toAbsolutePath().resolveSibling("") + File.separator;
-        var spec = now.subject().spec();
+        var spec = session.subject().spec();
         var model =
                 spec.startsWith(folder)
                         ? spec.substring(folder.length()).replace(File.separatorChar, '/')
                         : spec;
-        return () -> writer.scenario(heading, about, model, unseen).text();
+        return () -> writer.scenario(heading, descriptionText, model, hiddenLines).text();
     }
 
-    private static String nameOf(Path file) {
+    private static String titleFromFileName(Path file) {
         return String.valueOf(file.getFileName())
                 .replaceFirst("\\.scenario$", "")
                 .replace('-', ' ');

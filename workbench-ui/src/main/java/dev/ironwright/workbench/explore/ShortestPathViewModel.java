@@ -9,7 +9,7 @@ import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.Exploration.Aim;
+import dev.ironwright.workbench.services.Exploration.Target;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -29,10 +29,10 @@ public final class ShortestPathViewModel {
         record Idle() implements State {}
 
         /// The search is running. Its statistics are absent until the first progress report.
-        record Searching(Aim aim, Optional<Census> census) implements State {}
+        record Searching(Target target, Optional<Census> census) implements State {}
 
         /// The search has ended, with a message for the user.
-        record Told(String text, boolean found) implements State {}
+        record Finished(String text, boolean found) implements State {}
     }
 
     private final ExploreViewModel explore;
@@ -50,127 +50,136 @@ public final class ShortestPathViewModel {
     }
 
     /// What a way can lead to: the goals of the model, then the failures of its claims.
-    public List<Aim> aims() {
+    public List<Target> targets() {
         var model = explore.subject().map(subject -> subject.instance().model());
         var names = model.map(it -> it.claims().stream().map(ClaimType::name)).stream();
-        var all = names.flatMap(it -> it).toList();
-        var aims = new java.util.ArrayList<Aim>();
-        for (var name : all) {
+        var claimNames = names.flatMap(it -> it).toList();
+        var targets = new java.util.ArrayList<Target>();
+        for (var name : claimNames) {
             if (ClaimKind.of(model.orElseThrow(), name) == ClaimKind.GOAL) {
-                aims.add(new Aim.Goal(name));
+                targets.add(new Target.Goal(name));
             }
         }
-        for (var name : all) {
+        for (var name : claimNames) {
             switch (ClaimKind.of(model.orElseThrow(), name)) {
-                case INVARIANT, STEP_INVARIANT, REFINEMENT -> aims.add(new Aim.Failure(name));
+                case INVARIANT, STEP_INVARIANT, REFINEMENT ->
+                        targets.add(new Target.Violation(name));
                 case GOAL, CONSTRAINT, FINAL, TEMPORAL, CHAIN -> {}
             }
         }
-        if (aims.stream().filter(Aim.Failure.class::isInstance).count() > 1) {
-            aims.add(new Aim.AnyFailure());
+        if (targets.stream().filter(Target.Violation.class::isInstance).count() > 1) {
+            targets.add(new Target.AnyViolation());
         }
-        return aims;
+        return targets;
     }
 
     /// Starts a search, unless one goes on.
-    public void seek(Aim aim) {
+    public void search(Target target) {
         var session = explore.sessionProperty().get();
-        if (session.isEmpty() || explore.isHeld() || state.get() instanceof State.Searching) {
+        if (session.isEmpty()
+                || explore.isSearchDisabled()
+                || state.get() instanceof State.Searching) {
             return;
         }
-        var from = session.get().visits().current();
-        state.set(new State.Searching(aim, Optional.empty()));
+        var from = session.get().tree().current();
+        state.set(new State.Searching(target, Optional.empty()));
         job.start(
-                (control, news) ->
+                (control, progress) ->
                         session.get()
                                 .model()
-                                .exploration(from.beyond())
-                                .way(from.state(), aim, control, BackgroundJob.snapshots(news)),
-                news -> state.set(new State.Searching(aim, Optional.of(news.census()))),
-                found -> settle(from, aim, found),
-                thrown -> state.set(new State.Told(String.valueOf(thrown.getMessage()), false)));
+                                .exploration(from.outOfBounds())
+                                .shortestPath(
+                                        from.state(),
+                                        target,
+                                        control,
+                                        BackgroundJob.snapshots(progress)),
+                progress -> state.set(new State.Searching(target, Optional.of(progress.census()))),
+                result -> showResult(from, target, result),
+                thrown ->
+                        state.set(new State.Finished(String.valueOf(thrown.getMessage()), false)));
     }
 
     /// Ends the search, if one goes on; what it says then is dropped.
     public void cancel() {
-        job.drop();
+        job.discard();
         state.set(new State.Idle());
     }
 
     /// Where one stands is another place: what was told of the old one goes. A search goes on.
-    void moved() {
-        if (state.get() instanceof State.Told) {
+    void positionChanged() {
+        if (state.get() instanceof State.Finished) {
             state.set(new State.Idle());
         }
     }
 
-    private void settle(ExplorationNode from, Aim aim, Way found) {
-        switch (found) {
+    private void showResult(ExplorationNode from, Target target, Way result) {
+        switch (result) {
             case Way.Found(var trace, var violated) -> {
-                append(from, trace);
+                appendToTree(from, trace);
                 if (from.depth() == 0) {
-                    explore.scenario().wentOn(option(aim));
+                    explore.scenario().appendSearchOption(commandLineOption(target));
                 }
-                var what = violated.map(it -> it.property() + " is violated").orElse(words(aim));
-                state.set(new State.Told(reached(what, trace), true));
+                var outcome =
+                        violated.map(it -> it.property() + " is violated").orElse(describe(target));
+                state.set(new State.Finished(successMessage(outcome, trace), true));
             }
             case Way.None(var census) ->
                     state.set(
-                            new State.Told(
+                            new State.Finished(
                                     ("No state where %s is reachable from here (states"
                                                     + " explored: %,d).")
-                                            .formatted(words(aim), census.distinct()),
+                                            .formatted(describe(target), census.distinct()),
                                     false));
             case Way.Unknown(var limit, var census) ->
                     state.set(
-                            new State.Told(
+                            new State.Finished(
                                     ("No state where %s was found before the search"
                                                     + " stopped (%s limit, %,d states explored).")
                                             .formatted(
-                                                    words(aim),
+                                                    describe(target),
                                                     limit.name().toLowerCase(Locale.ROOT),
                                                     census.distinct()),
                                     false));
-            case Way.Failed(var mistake, var trace) -> {
-                trace.ifPresent(there -> append(from, there));
-                state.set(new State.Told("Model error: " + mistake.what(), false));
+            case Way.Failed(var error, var trace) -> {
+                trace.ifPresent(errorTrace -> appendToTree(from, errorTrace));
+                state.set(new State.Finished("Model error: " + error.what(), false));
             }
         }
     }
 
     /// Goes to the end of the way, unless one has gone elsewhere in the meantime.
-    private void append(ExplorationNode from, Trace onward) {
-        var whole = from.trace();
-        for (var step : onward.transitions()) {
-            whole = whole.then(step);
+    private void appendToTree(ExplorationNode from, Trace suffix) {
+        var fullTrace = from.trace();
+        for (var step : suffix.transitions()) {
+            fullTrace = fullTrace.then(step);
         }
-        var here = explore.visits().map(ExplorationTree::current).filter(now -> now != from);
-        explore.follow(whole, way -> here.orElse(way.getLast()));
+        var movedTo = explore.tree().map(ExplorationTree::current).filter(node -> node != from);
+        explore.addTrace(fullTrace, nodes -> movedTo.orElse(nodes.getLast()));
     }
 
-    private static String reached(String what, Trace trace) {
+    private static String successMessage(String outcome, Trace trace) {
         return switch (trace.transitions().size()) {
-            case 0 -> "In the current state, %s.".formatted(what);
-            case 1 -> "After 1 step, %s.".formatted(what);
-            default -> "After %d steps, %s.".formatted(trace.transitions().size(), what);
+            case 0 -> "In the current state, %s.".formatted(outcome);
+            case 1 -> "After 1 step, %s.".formatted(outcome);
+            default -> "After %d steps, %s.".formatted(trace.transitions().size(), outcome);
         };
     }
 
     /// What looks for it on the command line; nothing does for any claim.
-    private static String option(Aim aim) {
-        return switch (aim) {
-            case Aim.Goal(var name) -> "--goal " + name;
-            case Aim.Failure(var claim) -> "--violation " + claim;
-            case Aim.AnyFailure _ -> "";
+    private static String commandLineOption(Target target) {
+        return switch (target) {
+            case Target.Goal(var name) -> "--goal " + name;
+            case Target.Violation(var claim) -> "--violation " + claim;
+            case Target.AnyViolation _ -> "";
         };
     }
 
     /// What is so at the end of the way, as the end of a sentence.
-    static String words(Aim aim) {
-        return switch (aim) {
-            case Aim.Goal(var name) -> "the goal " + name + " is met";
-            case Aim.Failure(var claim) -> claim + " is violated";
-            case Aim.AnyFailure _ -> "a claim is violated";
+    static String describe(Target target) {
+        return switch (target) {
+            case Target.Goal(var name) -> "the goal " + name + " is met";
+            case Target.Violation(var claim) -> claim + " is violated";
+            case Target.AnyViolation _ -> "a claim is violated";
         };
     }
 }

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.css.PseudoClass;
@@ -29,7 +29,7 @@ import java.util.Set;
 final class VisitCell extends TreeCell<ExplorationNode> {
 
     private static final PseudoClass ON_PATH = PseudoClass.getPseudoClass("on-path");
-    private static final PseudoClass HERE = PseudoClass.getPseudoClass("here");
+    private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("here");
 
     private final ExploreViewModel model;
     private final Set<ExplorationNode> path;
@@ -53,21 +53,22 @@ final class VisitCell extends TreeCell<ExplorationNode> {
         super.updateItem(node, empty);
         setText(null);
         var shown = empty ? null : node;
-        setGraphic(shown == null ? null : withLost(line(shown), shown));
-        setTooltip(shown == null ? null : Buttons.tooltip(tip(shown)));
+        setGraphic(shown == null ? null : withDroppedBranches(line(shown), shown));
+        setTooltip(shown == null ? null : Buttons.tooltip(tooltipText(shown)));
         pseudoClassStateChanged(ON_PATH, shown != null && path.contains(shown));
         pseudoClassStateChanged(
-                HERE, model.visits().filter(now -> now.current() == shown).isPresent());
+                CURRENT, model.tree().filter(tree -> tree.current() == shown).isPresent());
     }
 
     /// What was lost stands below the visit after which it was.
-    private static Node withLost(HBox line, ExplorationNode node) {
-        if (node.lost().isEmpty()) {
+    private static Node withDroppedBranches(HBox line, ExplorationNode node) {
+        if (node.droppedBranches().isEmpty()) {
             return line;
         }
-        var all = new VBox(line);
-        node.lost().forEach(text -> all.getChildren().add(label("✕ " + text, "visit-lost")));
-        return all;
+        var rows = new VBox(line);
+        node.droppedBranches()
+                .forEach(text -> rows.getChildren().add(label("✕ " + text, "visit-lost")));
+        return rows;
     }
 
     private HBox line(ExplorationNode node) {
@@ -85,8 +86,8 @@ final class VisitCell extends TreeCell<ExplorationNode> {
             name.setMinWidth(USE_PREF_SIZE);
             line.getChildren().add(name);
         }
-        node.standing().ifPresent(standing -> mark(line, standing));
-        if (!node.interventions().equals(node.inherited())) {
+        node.claimResults().ifPresent(results -> addResultIcons(line, results));
+        if (!node.interventions().equals(node.inheritedInterventions())) {
             line.getChildren().add(Icons.of(Feather.POWER));
         }
         if (model.inspection().comparedProperty().get().equals(Optional.of(node))) {
@@ -98,17 +99,19 @@ final class VisitCell extends TreeCell<ExplorationNode> {
         return line;
     }
 
-    private static void mark(HBox line, Standing standing) {
-        if (!standing.broken().isEmpty()) {
+    private static void addResultIcons(HBox line, ClaimResults results) {
+        if (!results.violations().isEmpty()) {
             line.getChildren().add(Icons.of(Feather.X_CIRCLE, "icon-bad"));
         }
-        if (!standing.goals().isEmpty()) {
+        if (!results.goals().isEmpty()) {
             line.getChildren().add(Icons.of(Feather.FLAG, "icon-good"));
         }
     }
 
     private String title(ExplorationNode node) {
-        return node.transition().map(it -> title(it.step())).orElseGet(() -> "Start" + which(node));
+        return node.transition()
+                .map(it -> title(it.step()))
+                .orElseGet(() -> "Start" + initialStateSuffix(node));
     }
 
     private String title(Step step) {
@@ -126,10 +129,10 @@ final class VisitCell extends TreeCell<ExplorationNode> {
         return model.subject().map(subject -> Calls.of(subject.instance()));
     }
 
-    private String which(ExplorationNode root) {
-        int count = model.initialProperty().get().size();
-        int place = model.initialProperty().get().indexOf(root.state()) + 1;
-        return count > 1 ? " (%d of %d)".formatted(place, count) : "";
+    private String initialStateSuffix(ExplorationNode root) {
+        int count = model.initialStatesProperty().get().size();
+        int number = model.initialStatesProperty().get().indexOf(root.state()) + 1;
+        return count > 1 ? " (%d of %d)".formatted(number, count) : "";
     }
 
     private static String host(ExplorationNode node) {
@@ -151,17 +154,17 @@ final class VisitCell extends TreeCell<ExplorationNode> {
                 .orElse(0);
     }
 
-    private String tip(ExplorationNode node) {
+    private String tooltipText(ExplorationNode node) {
         var lines = new ArrayList<String>();
         lines.add((title(node) + "  " + host(node)).strip());
-        node.standing()
-                .ifPresent(standing -> {
-                    standing.broken()
+        node.claimResults()
+                .ifPresent(results -> {
+                    results.violations()
                             .forEach(it -> lines.add("✕ " + it.property() + " is violated"));
-                    standing.goals().forEach(goal -> lines.add("⚑ reaches " + goal));
+                    results.goals().forEach(goal -> lines.add("⚑ reaches " + goal));
                 });
         node.notes().forEach(lines::add);
-        lines.addAll(node.lost());
+        lines.addAll(node.droppedBranches());
         return String.join("\n", lines);
     }
 

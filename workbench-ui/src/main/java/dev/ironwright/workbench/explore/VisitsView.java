@@ -34,7 +34,7 @@ final class VisitsView extends VBox {
     private final TreeView<ExplorationNode> tree = new TreeView<>(new TreeItem<>());
     private final Map<ExplorationNode, TreeItem<ExplorationNode>> items = new HashMap<>();
     private final Set<ExplorationNode> path = Collections.newSetFromMap(new IdentityHashMap<>());
-    private int shown;
+    private int shownNodeCount;
 
     VisitsView(ExploreViewModel model) {
         this.model = model;
@@ -60,18 +60,21 @@ final class VisitsView extends VBox {
                     }
                 });
         VBox.setVgrow(tree, Priority.ALWAYS);
-        getChildren().addAll(head(), tree);
-        model.movesProperty().subscribe(_ -> follow());
-        model.marksProperty().subscribe(_ -> mark());
+        getChildren().addAll(header(), tree);
+        model.positionVersionProperty().subscribe(_ -> syncWithModel());
+        model.annotationVersionProperty().subscribe(_ -> refreshCells());
         model.inspection().comparedProperty().subscribe(tree::refresh);
     }
 
-    private HBox head() {
+    private HBox header() {
         var count = new Label();
         count.getStyleClass().add("badge-quiet");
-        model.movesProperty()
+        model.positionVersionProperty()
                 .subscribe(_ ->
-                        count.setText(model.visits().map(now -> states(now.count())).orElse("")));
+                        count.setText(
+                                model.tree()
+                                        .map(current -> stateCountText(current.count()))
+                                        .orElse("")));
         var remove =
                 Buttons.icon(
                         Feather.TRASH_2,
@@ -86,30 +89,34 @@ final class VisitsView extends VBox {
                                 + " pins any state.",
                         () ->
                                 model.inspection()
-                                        .compareWith(model.visits().map(ExplorationTree::current)));
+                                        .compareWith(model.tree().map(ExplorationTree::current)));
         pin.setId("compare-branches");
-        var head =
+        var header =
                 new HBox(
                         Panes.heading("Visited"),
                         count,
                         Panes.spacer(),
                         pin,
                         remove,
-                        Buttons.icon(Feather.CHEVRONS_DOWN, "Expand all branches", () -> unfold()),
-                        Buttons.icon(Feather.CHEVRONS_UP, "Collapse other branches", () -> fold()));
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+                        Buttons.icon(
+                                Feather.CHEVRONS_DOWN, "Expand all branches", () -> expandAll()),
+                        Buttons.icon(
+                                Feather.CHEVRONS_UP,
+                                "Collapse other branches",
+                                () -> collapseOtherBranches()));
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
-    private static String states(int count) {
+    private static String stateCountText(int count) {
         return count == 1 ? "1 state" : "%,d states".formatted(count);
     }
 
     private void goToSelected() {
         var selected = tree.getSelectionModel().getSelectedItem();
         if (selected != null && selected.getValue() != null) {
-            model.go(selected.getValue());
+            model.moveTo(selected.getValue());
         }
     }
 
@@ -120,50 +127,52 @@ final class VisitsView extends VBox {
         }
     }
 
-    private void follow() {
+    private void syncWithModel() {
         path.clear();
-        var visits = model.visits();
-        visits.ifPresent(now -> path.addAll(now.path()));
-        int count = visits.map(ExplorationTree::count).orElse(0);
-        if (count != shown || count > 0 && items.isEmpty() || stale(visits)) {
-            shown = count;
-            rebuild(visits);
+        var exploration = model.tree();
+        exploration.ifPresent(current -> path.addAll(current.path()));
+        int count = exploration.map(ExplorationTree::count).orElse(0);
+        if (count != shownNodeCount
+                || count > 0 && items.isEmpty()
+                || lacksCurrentNode(exploration)) {
+            shownNodeCount = count;
+            rebuild(exploration);
         }
         tree.refresh();
-        visits.map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
+        exploration.map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
     }
 
     /// Shows what became known; what is in sight stays there.
-    private void mark() {
+    private void refreshCells() {
         tree.refresh();
-        model.visits().map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
+        model.tree().map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
     }
 
-    private boolean stale(Optional<ExplorationTree> visits) {
-        return visits.filter(now -> !items.containsKey(now.current())).isPresent();
+    private boolean lacksCurrentNode(Optional<ExplorationTree> exploration) {
+        return exploration.filter(current -> !items.containsKey(current.current())).isPresent();
     }
 
-    private void rebuild(Optional<ExplorationTree> visits) {
-        var folded = new HashMap<ExplorationNode, Boolean>();
-        items.forEach((node, item) -> folded.put(node, !item.isExpanded()));
+    private void rebuild(Optional<ExplorationTree> exploration) {
+        var collapsed = new HashMap<ExplorationNode, Boolean>();
+        items.forEach((node, item) -> collapsed.put(node, !item.isExpanded()));
         items.clear();
-        var roots = visits.map(ExplorationTree::roots).orElse(List.of());
-        tree.getRoot().getChildren().setAll(roots.stream().map(this::head).toList());
-        items.forEach((node, item) -> item.setExpanded(!folded.getOrDefault(node, false)));
+        var roots = exploration.map(ExplorationTree::roots).orElse(List.of());
+        tree.getRoot().getChildren().setAll(roots.stream().map(this::chainItem).toList());
+        items.forEach((node, item) -> item.setExpanded(!collapsed.getOrDefault(node, false)));
     }
 
     /// A visit that begins a chain, with the chain below it.
-    private TreeItem<ExplorationNode> head(ExplorationNode node) {
+    private TreeItem<ExplorationNode> chainItem(ExplorationNode node) {
         var item = item(node);
         var last = node;
-        var at = item;
+        var lastItem = item;
         while (last.children().size() == 1) {
             last = last.children().getFirst();
-            at = item(last);
-            item.getChildren().add(at);
+            lastItem = item(last);
+            item.getChildren().add(lastItem);
         }
         for (var branch : last.children()) {
-            at.getChildren().add(head(branch));
+            lastItem.getChildren().add(chainItem(branch));
         }
         return item;
     }
@@ -175,8 +184,8 @@ final class VisitsView extends VBox {
     }
 
     private void reveal(TreeItem<ExplorationNode> item) {
-        for (var above = item.getParent(); above != null; above = above.getParent()) {
-            above.setExpanded(true);
+        for (var ancestor = item.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+            ancestor.setExpanded(true);
         }
         tree.getSelectionModel().select(item);
         // Twice: what is shown above may take some of the room in between.
@@ -196,11 +205,11 @@ final class VisitsView extends VBox {
         }
     }
 
-    private void unfold() {
+    private void expandAll() {
         items.values().forEach(item -> item.setExpanded(true));
     }
 
-    private void fold() {
+    private void collapseOtherBranches() {
         items.forEach((node, item) -> item.setExpanded(path.contains(node)));
     }
 }

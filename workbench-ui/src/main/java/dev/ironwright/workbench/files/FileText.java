@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 /// A file's text with the encoding, byte order mark and line endings that saving must preserve.
 ///
 /// @param raw the text with its original line endings, without the byte order mark
-/// @param marked whether the file starts with a byte order mark
-public record FileText(String raw, Charset charset, boolean marked) {
+/// @param hasByteOrderMark whether the file starts with a byte order mark
+public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
 
-    private static final String MARK = "\uFEFF";
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
     /// A text that was never in a file: UTF-8 and `\n`.
@@ -37,14 +37,14 @@ public record FileText(String raw, Charset charset, boolean marked) {
     static FileText of(byte[] bytes) {
         var charset = charsetOf(bytes);
         var text = new String(bytes, charset);
-        var marked = text.startsWith(MARK);
-        return new FileText(marked ? text.substring(1) : text, charset, marked);
+        var hasByteOrderMark = text.startsWith(BYTE_ORDER_MARK);
+        return new FileText(hasByteOrderMark ? text.substring(1) : text, charset, hasByteOrderMark);
     }
 
     private static Charset charsetOf(byte[] bytes) {
-        var marked = TextFile.encodingOf(bytes);
-        if (marked.isPresent()) {
-            return marked.get();
+        var declared = TextFile.encodingOf(bytes);
+        if (declared.isPresent()) {
+            return declared.get();
         }
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
@@ -61,43 +61,48 @@ public record FileText(String raw, Charset charset, boolean marked) {
 
     /// Another text in the same file. Lines before and after what differs keep their ends; new ones
     /// get the end that most lines have.
-    public FileText with(String text) {
-        var ends = LINE_END.matcher(raw).results().map(MatchResult::group).toList();
-        if (ends.stream().allMatch("\n"::equals)) {
-            return new FileText(text, charset, marked);
+    public FileText withText(String text) {
+        var endings = LINE_END.matcher(raw).results().map(MatchResult::group).toList();
+        if (endings.stream().allMatch("\n"::equals)) {
+            return new FileText(text, charset, hasByteOrderMark);
         }
-        return new FileText(ended(text, ends), charset, marked);
+        return new FileText(restoreLineEndings(text, endings), charset, hasByteOrderMark);
     }
 
-    private String ended(String text, List<String> ends) {
-        var before = List.of(text().split("\n", -1));
-        var now = List.of(text.split("\n", -1));
-        int most = Math.min(before.size(), now.size());
-        int head = 0;
-        while (head < most && before.get(head).equals(now.get(head))) {
-            head++;
+    private String restoreLineEndings(String text, List<String> endings) {
+        var oldLines = List.of(text().split("\n", -1));
+        var newLines = List.of(text.split("\n", -1));
+        int maxCommon = Math.min(oldLines.size(), newLines.size());
+        int prefix = 0;
+        while (prefix < maxCommon && oldLines.get(prefix).equals(newLines.get(prefix))) {
+            prefix++;
         }
-        int tail = 0;
-        while (tail < most - head
-                && before.get(before.size() - 1 - tail).equals(now.get(now.size() - 1 - tail))) {
-            tail++;
+        int suffix = 0;
+        while (suffix < maxCommon - prefix
+                && oldLines.get(oldLines.size() - 1 - suffix)
+                        .equals(newLines.get(newLines.size() - 1 - suffix))) {
+            suffix++;
         }
-        var usual = usual(ends);
-        var ended = new StringBuilder(now.getFirst());
-        for (int i = 1; i < now.size(); i++) {
+        var mostCommonEnding = mostCommonEnding(endings);
+        var result = new StringBuilder(newLines.getFirst());
+        for (int i = 1; i < newLines.size(); i++) {
             // The end of the line before this one.
-            int place = i - 1 < head ? i - 1 : i - 1 + before.size() - now.size();
-            boolean kept = i - 1 < head || i - 1 >= now.size() - tail;
-            ended.append(kept && place < ends.size() ? ends.get(place) : usual).append(now.get(i));
+            int oldIndex = i - 1 < prefix ? i - 1 : i - 1 + oldLines.size() - newLines.size();
+            boolean unchanged = i - 1 < prefix || i - 1 >= newLines.size() - suffix;
+            result.append(
+                            unchanged && oldIndex < endings.size()
+                                    ? endings.get(oldIndex)
+                                    : mostCommonEnding)
+                    .append(newLines.get(i));
         }
-        return ended.toString();
+        return result.toString();
     }
 
-    private static String usual(List<String> ends) {
-        long windows = ends.stream().filter("\r\n"::equals).count();
-        long old = ends.stream().filter("\r"::equals).count();
-        long unix = ends.size() - windows - old;
-        return windows >= unix && windows >= old ? "\r\n" : unix >= old ? "\n" : "\r";
+    private static String mostCommonEnding(List<String> endings) {
+        long windows = endings.stream().filter("\r\n"::equals).count();
+        long classicMac = endings.stream().filter("\r"::equals).count();
+        long unix = endings.size() - windows - classicMac;
+        return windows >= unix && windows >= classicMac ? "\r\n" : unix >= classicMac ? "\n" : "\r";
     }
 
     /// What the file is to hold.
@@ -105,7 +110,11 @@ public record FileText(String raw, Charset charset, boolean marked) {
     /// @throws IOException when its encoding lacks one of the characters
     public byte[] bytes() throws IOException {
         try {
-            var bytes = charset.newEncoder().encode(CharBuffer.wrap(marked ? MARK + raw : raw));
+            var bytes =
+                    charset.newEncoder()
+                            .encode(
+                                    CharBuffer.wrap(
+                                            hasByteOrderMark ? BYTE_ORDER_MARK + raw : raw));
             var exact = new byte[bytes.remaining()];
             bytes.get(exact);
             return exact;

@@ -33,87 +33,90 @@ public final class Outputs {
     }
 
     /// Callbacks for a successful write, a failed write and a request to choose another name.
-    public record After(Runnable done, Consumer<Throwable> failed, Runnable elsewhere) {}
+    public record Callbacks(
+            Runnable done, Consumer<Throwable> failed, Runnable chooseAnotherFile) {}
 
     /// Writes these texts in UTF-8, each to its file: all of them, or none when the user says no.
-    public void write(Map<Path, String> texts, After after) {
+    public void write(Map<Path, String> texts, Callbacks callbacks) {
         var bytes = new LinkedHashMap<Path, byte[]>();
         texts.forEach((file, text) -> bytes.put(file, text.getBytes(StandardCharsets.UTF_8)));
-        writeBytes(bytes, after);
+        writeBytes(bytes, callbacks);
     }
 
     /// As above, for what is not text.
-    public void writeBytes(Map<Path, byte[]> bytes, After after) {
-        threads.ask(
+    public void writeBytes(Map<Path, byte[]> bytes, Callbacks callbacks) {
+        threads.submit(
                 () -> {
-                    var foreign = foreign(bytes);
-                    if (foreign.isEmpty()) {
-                        put(bytes);
+                    var conflicts = findConflicts(bytes);
+                    if (conflicts.isEmpty()) {
+                        writeAll(bytes);
                     }
-                    return foreign;
+                    return conflicts;
                 },
-                foreign -> {
-                    if (foreign.isEmpty()) {
-                        after.done().run();
+                conflicts -> {
+                    if (conflicts.isEmpty()) {
+                        callbacks.done().run();
                     } else {
-                        ask(foreign, bytes, after);
+                        confirmReplace(conflicts, bytes, callbacks);
                     }
                 },
-                after.failed());
+                callbacks.failed());
     }
 
     /// The files whose present content would be lost.
-    private List<Path> foreign(Map<Path, byte[]> wanted) throws IOException {
-        var found = new HashMap<Path, byte[]>();
-        for (var file : wanted.keySet()) {
+    private List<Path> findConflicts(Map<Path, byte[]> contents) throws IOException {
+        var onDisk = new HashMap<Path, byte[]>();
+        for (var file : contents.keySet()) {
             if (Files.exists(file)) {
-                found.put(file, Files.readAllBytes(file));
+                onDisk.put(file, Files.readAllBytes(file));
             }
         }
-        return wanted.keySet().stream()
-                .filter(found::containsKey)
-                .filter(file -> !Arrays.equals(found.get(file), wanted.get(file)))
-                .filter(file -> !Arrays.equals(found.get(file), written.get(place(file))))
+        return contents.keySet().stream()
+                .filter(onDisk::containsKey)
+                .filter(file -> !Arrays.equals(onDisk.get(file), contents.get(file)))
+                .filter(file -> !Arrays.equals(onDisk.get(file), written.get(normalize(file))))
                 .toList();
     }
 
-    private void put(Map<Path, byte[]> wanted) throws IOException {
-        for (var each : wanted.entrySet()) {
+    private void writeAll(Map<Path, byte[]> contents) throws IOException {
+        for (var each : contents.entrySet()) {
             WholeFile.write(each.getKey(), each.getValue());
-            written.put(place(each.getKey()), each.getValue());
+            written.put(normalize(each.getKey()), each.getValue());
         }
     }
 
-    private static Path place(Path file) {
+    private static Path normalize(Path file) {
         return file.toAbsolutePath().normalize();
     }
 
-    private void ask(List<Path> foreign, Map<Path, byte[]> wanted, After after) {
-        var one = foreign.size() == 1;
-        var names = foreign.stream().map(Path::toString).collect(Collectors.joining("\n"));
+    private void confirmReplace(
+            List<Path> conflicts, Map<Path, byte[]> contents, Callbacks callbacks) {
+        var singleFile = conflicts.size() == 1;
+        var names = conflicts.stream().map(Path::toString).collect(Collectors.joining("\n"));
         questions.ask(
                 new Question(
-                        one
-                                ? "Replace %s?".formatted(foreign.getFirst().getFileName())
-                                : "Replace %d files?".formatted(foreign.size()),
+                        singleFile
+                                ? "Replace %s?".formatted(conflicts.getFirst().getFileName())
+                                : "Replace %d files?".formatted(conflicts.size()),
                         "%s\n\n%s with different contents, which will be lost."
                                 .formatted(
                                         names,
-                                        one
+                                        singleFile
                                                 ? "This file already exists"
                                                 : "These files already exist"),
                         List.of(
-                                Answer.safe("Choose another name…", after.elsewhere()),
-                                Answer.harmful("Replace", () -> replace(wanted, after)))));
+                                Answer.safe("Choose another name…", callbacks.chooseAnotherFile()),
+                                Answer.destructive(
+                                        "Replace", () -> replace(contents, callbacks)))));
     }
 
-    private void replace(Map<Path, byte[]> wanted, After after) {
-        threads.ask(
+    private void replace(Map<Path, byte[]> contents, Callbacks callbacks) {
+        threads.submit(
                 () -> {
-                    put(wanted);
-                    return wanted;
+                    writeAll(contents);
+                    return contents;
                 },
-                _ -> after.done().run(),
-                after.failed());
+                _ -> callbacks.done().run(),
+                callbacks.failed());
     }
 }

@@ -38,7 +38,7 @@ public record Item(Kind kind, String spec, String title, String detail, List<Ite
                                         each.isBug() ? Kind.BUG : Kind.CONFIGURATION,
                                         protocol.name() + ":" + each.name(),
                                         each.name(),
-                                        each.story(),
+                                        each.description(),
                                         List.of()))
                         .toList();
         return new Item(

@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 /// Renders a library entry's name and its description, truncated to fit.
 final class LibraryCell extends TreeCell<Item> {
 
-    private final Consumer<String> forget;
+    private final Consumer<String> removeRecent;
 
-    LibraryCell(Consumer<String> forget) {
-        this.forget = forget;
+    LibraryCell(Consumer<String> removeRecent) {
+        this.removeRecent = removeRecent;
         getStyleClass().add("library-cell");
         // Cells are as wide as the tree: what does not fit is cut and told by the tooltip.
         setPrefWidth(0);
@@ -41,21 +41,21 @@ final class LibraryCell extends TreeCell<Item> {
 
     private ContextMenu menu(Item item) {
         var entry = new MenuItem("Remove from this list");
-        entry.setOnAction(_ -> forget.accept(item.spec()));
+        entry.setOnAction(_ -> removeRecent.accept(item.spec()));
         return new ContextMenu(entry);
     }
 
     private static Node graphic(Item item) {
         return switch (item.kind()) {
             case HEADING -> label(item.title(), "library-heading");
-            case PROTOCOL -> titled(Feather.BOX, item, "library-protocol");
-            case FILE -> titled(Feather.FILE_TEXT, item, "library-file");
-            case BUG -> titled(Feather.ALERT_CIRCLE, item, "library-bug");
-            case CONFIGURATION -> titled(Feather.SLIDERS, item, "library-configuration");
+            case PROTOCOL -> titledRow(Feather.BOX, item, "library-protocol");
+            case FILE -> titledRow(Feather.FILE_TEXT, item, "library-file");
+            case BUG -> titledRow(Feather.ALERT_CIRCLE, item, "library-bug");
+            case CONFIGURATION -> titledRow(Feather.SLIDERS, item, "library-configuration");
         };
     }
 
-    private static Node titled(Feather icon, Item item, String styleClass) {
+    private static Node titledRow(Feather icon, Item item, String styleClass) {
         var texts = new VBox(label(item.title(), "library-title"));
         if (!item.detail().isEmpty()) {
             texts.getChildren().add(label(item.detail().replaceAll("\\s+", " "), "library-detail"));

@@ -28,7 +28,7 @@ public final class LibraryView extends VBox {
     private final Consumer<String> open;
     private final TreeView<Item> tree = new TreeView<>(new TreeItem<>());
     private final TextField search = new TextField();
-    private String opened = "";
+    private String openSpec = "";
 
     /// @param current what is open, which is marked
     public LibraryView(
@@ -39,21 +39,21 @@ public final class LibraryView extends VBox {
         this.model = model;
         this.open = open;
         getStyleClass().add("library");
-        var head = new HBox(4, Panes.heading("Library"), Panes.spacer());
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        head.getChildren().addAll(buttons);
+        var header = new HBox(4, Panes.heading("Library"), Panes.spacer());
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        header.getChildren().addAll(buttons);
         prepareTree();
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.SEARCH,
                         "Nothing found",
                         "Try another word, or open a .java file of your own.");
-        var body = new StackPane(tree, none);
+        var body = new StackPane(tree, placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().addAll(head, searchLine(), body);
-        model.items().subscribe(items -> fill(items, none));
-        current.subscribe(this::mark);
+        getChildren().addAll(header, searchLine(), body);
+        model.items().subscribe(items -> showItems(items, placeholder));
+        current.subscribe(this::selectOpenModel);
     }
 
     /// Puts the caret into the search field.
@@ -85,7 +85,7 @@ public final class LibraryView extends VBox {
         tree.setShowRoot(false);
         tree.getStyleClass().addAll("library-tree");
         tree.setAccessibleText("Library");
-        tree.setCellFactory(_ -> new LibraryCell(model::forget));
+        tree.setCellFactory(_ -> new LibraryCell(model::removeRecent));
         tree.setOnMouseClicked(_ -> openSelected());
         tree.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
@@ -101,21 +101,21 @@ public final class LibraryView extends VBox {
             return;
         }
         var spec = selected.getValue().spec();
-        if (!spec.isEmpty() && !spec.equals(opened)) {
+        if (!spec.isEmpty() && !spec.equals(openSpec)) {
             selected.setExpanded(true);
             open.accept(spec);
             // What is open may have to be saved first, and then stays.
-            mark(opened);
+            selectOpenModel(openSpec);
         }
     }
 
-    private void fill(List<Item> items, EmptyPane none) {
+    private void showItems(List<Item> items, EmptyPane placeholder) {
         var searching = !model.searchProperty().get().isBlank();
         tree.getRoot()
                 .getChildren()
                 .setAll(items.stream().map(item -> node(item, searching)).toList());
-        Panes.show(none, items.isEmpty() && !model.loadingProperty().get());
-        mark(opened);
+        Panes.show(placeholder, items.isEmpty() && !model.loadingProperty().get());
+        selectOpenModel(openSpec);
     }
 
     private static TreeItem<Item> node(Item item, boolean expanded) {
@@ -126,21 +126,21 @@ public final class LibraryView extends VBox {
     }
 
     /// Selects what is open, wherever it was opened from.
-    private void mark(String spec) {
-        opened = spec;
+    private void selectOpenModel(String spec) {
+        openSpec = spec;
         if (!spec.isEmpty()) {
-            find(tree.getRoot(), spec);
+            expandTo(tree.getRoot(), spec);
         }
     }
 
-    private void find(TreeItem<Item> from, String spec) {
+    private void expandTo(TreeItem<Item> from, String spec) {
         for (var child : from.getChildren()) {
             if (child.getValue().spec().equals(spec)) {
                 from.setExpanded(true);
                 tree.getSelectionModel().select(child);
                 child.setExpanded(true);
             } else {
-                find(child, spec);
+                expandTo(child, spec);
             }
         }
     }

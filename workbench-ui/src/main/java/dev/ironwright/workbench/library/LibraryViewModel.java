@@ -23,9 +23,9 @@ import java.util.Optional;
 public final class LibraryViewModel {
 
     private static final String RECENT = "recent";
-    private static final int MOST_RECENT = 12;
+    private static final int MAX_RECENT = 12;
 
-    private final Services.Shelf shelf;
+    private final Services.Catalog catalog;
     private final Settings settings;
     private final Threads threads;
     private final ReadOnlyObjectWrapper<List<LibraryEntry>> protocols =
@@ -35,12 +35,12 @@ public final class LibraryViewModel {
     private final StringProperty search = new SimpleStringProperty("");
     private final ObjectBinding<List<Item>> items;
 
-    public LibraryViewModel(Services.Shelf shelf, Settings settings, Threads threads) {
-        this.shelf = shelf;
+    public LibraryViewModel(Services.Catalog catalog, Settings settings, Threads threads) {
+        this.catalog = catalog;
         this.settings = settings;
         this.threads = threads;
-        this.recent = new ReadOnlyObjectWrapper<>(settings.all(RECENT));
-        this.items = Bindings.createObjectBinding(this::found, protocols, recent, search);
+        this.recent = new ReadOnlyObjectWrapper<>(settings.getList(RECENT));
+        this.items = Bindings.createObjectBinding(this::filteredItems, protocols, recent, search);
     }
 
     /// Words that every shown item has, in its name or sentence.
@@ -66,8 +66,8 @@ public final class LibraryViewModel {
     /// Reads the library.
     public void load() {
         loading.set(true);
-        threads.ask(
-                shelf::protocols,
+        threads.submit(
+                catalog::protocols,
                 found -> {
                     loading.set(false);
                     protocols.set(found);
@@ -79,16 +79,16 @@ public final class LibraryViewModel {
     }
 
     /// Puts a file at the top of those used last.
-    public void remember(String path) {
+    public void addRecent(String path) {
         var paths = new ArrayList<>(recent.get());
         paths.remove(path);
         paths.addFirst(path);
-        keep(paths.subList(0, Math.min(paths.size(), MOST_RECENT)));
+        saveRecent(paths.subList(0, Math.min(paths.size(), MAX_RECENT)));
     }
 
     /// Takes a file from the list; the file itself stays.
-    public void forget(String path) {
-        keep(recent.get().stream().filter(each -> !each.equals(path)).toList());
+    public void removeRecent(String path) {
+        saveRecent(recent.get().stream().filter(each -> !each.equals(path)).toList());
     }
 
     /// True of what names a file, a folder or a jar rather than a built-in protocol, whose name has
@@ -97,12 +97,12 @@ public final class LibraryViewModel {
         return spec.contains("/") || spec.contains("\\") || spec.contains(".");
     }
 
-    private void keep(List<String> paths) {
+    private void saveRecent(List<String> paths) {
         recent.set(List.copyOf(paths));
-        settings.putAll(RECENT, paths);
+        settings.putList(RECENT, paths);
     }
 
-    private List<Item> found() {
+    private List<Item> filteredItems() {
         var words =
                 List.of(search.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
                         .filter(word -> !word.isEmpty())
@@ -112,20 +112,20 @@ public final class LibraryViewModel {
         if (!files.isEmpty()) {
             headings.add(Item.heading("Your models", files));
         }
-        var built =
+        var builtIn =
                 protocols.get().stream()
                         .map(Item::of)
-                        .map(item -> thinned(item, words))
+                        .map(item -> filterVariants(item, words))
                         .flatMap(Optional::stream)
                         .toList();
-        if (!built.isEmpty()) {
-            headings.add(Item.heading("Protocols", built));
+        if (!builtIn.isEmpty()) {
+            headings.add(Item.heading("Protocols", builtIn));
         }
         return headings;
     }
 
     /// A protocol that is found has all its variants; one that is not has those that are.
-    private static Optional<Item> thinned(Item protocol, List<String> words) {
+    private static Optional<Item> filterVariants(Item protocol, List<String> words) {
         if (protocol.matches(words)) {
             return Optional.of(protocol);
         }

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 
 /// The nodes and edges of a state machine diagram to highlight for a trace.
 ///
-/// @param visited the nodes that the trace visits
-/// @param taken the edges that the trace takes
-/// @param now the edges that the selected step takes
-/// @param here the hosts in each node after the selected step
+/// @param visitedNodes the nodes that the trace visits
+/// @param takenEdges the edges that the trace takes
+/// @param currentEdges the edges that the selected step takes
+/// @param hostsByNode the hosts in each node after the selected step
 record Highlights(
-        Set<Integer> visited,
-        Set<Integer> taken,
-        Set<Integer> now,
-        Map<Integer, List<String>> here) {
+        Set<Integer> visitedNodes,
+        Set<Integer> takenEdges,
+        Set<Integer> currentEdges,
+        Map<Integer, List<String>> hostsByNode) {
 
     static final Highlights NOTHING = new Highlights(Set.of(), Set.of(), Set.of(), Map.of());
 
@@ -28,10 +28,10 @@ record Highlights(
             return NOTHING;
         }
         var position = path.positions().get(step);
-        var here = new TreeMap<Integer, List<String>>();
+        var hostsByNode = new TreeMap<Integer, List<String>>();
         position.places()
-                .forEach((host, place) ->
-                        here.computeIfAbsent(place, _ -> new ArrayList<>()).add(host));
-        return new Highlights(path.visited(), path.taken(), position.taken(), here);
+                .forEach((host, node) ->
+                        hostsByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(host));
+        return new Highlights(path.visited(), path.taken(), position.taken(), hostsByNode);
     }
 }

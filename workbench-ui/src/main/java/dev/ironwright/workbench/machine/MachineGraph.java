@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 final class MachineGraph extends Pane {
 
     private static final PseudoClass TAKEN = PseudoClass.getPseudoClass("taken");
-    private static final PseudoClass NOW = PseudoClass.getPseudoClass("now");
-    private static final double DOT = 6;
+    private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("now");
+    private static final double START_DOT_RADIUS = 6;
 
     private final List<VBox> boxes = new ArrayList<>();
     private final List<Label> hosts = new ArrayList<>();
@@ -43,7 +43,7 @@ final class MachineGraph extends Pane {
         setMaxSize(diagram.width(), diagram.height());
         for (var start : diagram.starts()) {
             var from = start.points().getFirst();
-            var dot = new Circle(from.getX(), from.getY() - DOT, DOT);
+            var dot = new Circle(from.getX(), from.getY() - START_DOT_RADIUS, START_DOT_RADIUS);
             dot.getStyleClass().add("machine-head");
             getChildren().add(dot);
             getChildren().addAll(line(start));
@@ -57,19 +57,19 @@ final class MachineGraph extends Pane {
     }
 
     /// Lights up what the trace does.
-    void light(Highlights highlights) {
+    void highlight(Highlights highlights) {
         for (int i = 0; i < boxes.size(); i++) {
-            var here = highlights.here().getOrDefault(i, List.of());
-            boxes.get(i).pseudoClassStateChanged(TAKEN, highlights.visited().contains(i));
-            boxes.get(i).pseudoClassStateChanged(NOW, !here.isEmpty());
-            hosts.get(i).setText(String.join(" ", here));
+            var hostNames = highlights.hostsByNode().getOrDefault(i, List.of());
+            boxes.get(i).pseudoClassStateChanged(TAKEN, highlights.visitedNodes().contains(i));
+            boxes.get(i).pseudoClassStateChanged(CURRENT, !hostNames.isEmpty());
+            hosts.get(i).setText(String.join(" ", hostNames));
         }
         for (int i = 0; i < lines.size(); i++) {
             for (var part : lines.get(i)) {
-                part.pseudoClassStateChanged(TAKEN, highlights.taken().contains(i));
-                part.pseudoClassStateChanged(NOW, highlights.now().contains(i));
+                part.pseudoClassStateChanged(TAKEN, highlights.takenEdges().contains(i));
+                part.pseudoClassStateChanged(CURRENT, highlights.currentEdges().contains(i));
             }
-            if (highlights.taken().contains(i)) {
+            if (highlights.takenEdges().contains(i)) {
                 lines.get(i).forEach(Node::toFront);
             }
         }
@@ -77,16 +77,19 @@ final class MachineGraph extends Pane {
     }
 
     /// Where hosts went in the selected step, or where they are; empty when nothing is lit.
-    Optional<Bounds> changed(Highlights highlights) {
+    Optional<Bounds> focusBounds(Highlights highlights) {
         var parts = new ArrayList<Node>();
-        highlights.now().forEach(i -> parts.addAll(lines.get(i)));
+        highlights.currentEdges().forEach(i -> parts.addAll(lines.get(i)));
         if (parts.isEmpty()) {
-            highlights.here().keySet().stream().findFirst().map(boxes::get).ifPresent(parts::add);
+            highlights.hostsByNode().keySet().stream()
+                    .findFirst()
+                    .map(boxes::get)
+                    .ifPresent(parts::add);
         }
-        return parts.stream().map(Node::getBoundsInParent).reduce(MachineGraph::around);
+        return parts.stream().map(Node::getBoundsInParent).reduce(MachineGraph::union);
     }
 
-    private static Bounds around(Bounds a, Bounds b) {
+    private static Bounds union(Bounds a, Bounds b) {
         double x = Math.min(a.getMinX(), b.getMinX());
         double y = Math.min(a.getMinY(), b.getMinY());
         return new BoundingBox(
@@ -99,53 +102,54 @@ final class MachineGraph extends Pane {
     private static List<Node> line(Line line) {
         var points =
                 line.points().stream()
-                        .flatMap(at -> Stream.of(at.getX(), at.getY()))
+                        .flatMap(position -> Stream.of(position.getX(), position.getY()))
                         .mapToDouble(Double::doubleValue)
                         .toArray();
-        var drawn = new Polyline(points);
-        drawn.getStyleClass().add("machine-line");
-        var head =
+        var polyline = new Polyline(points);
+        polyline.getStyleClass().add("machine-line");
+        var arrowhead =
                 new Polygon(
                         line.head().stream()
-                                .flatMap(at -> Stream.of(at.getX(), at.getY()))
+                                .flatMap(position -> Stream.of(position.getX(), position.getY()))
                                 .mapToDouble(Double::doubleValue)
                                 .toArray());
-        head.getStyleClass().add("machine-head");
+        arrowhead.getStyleClass().add("machine-head");
         if (line.label().isEmpty()) {
-            return List.of(drawn, head);
+            return List.of(polyline, arrowhead);
         }
-        return List.of(drawn, head, label(line.label(), line.labelAt()));
+        return List.of(polyline, arrowhead, label(line.label(), line.labelAt()));
     }
 
-    private static Label label(List<String> text, Pen.Bounds at) {
+    private static Label label(List<String> text, Pen.Bounds position) {
         var label = new Label(String.join("\n", text));
         label.getStyleClass().add("machine-label");
         label.setTextAlignment(TextAlignment.CENTER);
         label.setAlignment(Pos.CENTER);
-        label.relocate(at.x(), at.y());
-        label.setMinSize(at.width(), at.height());
-        label.setMaxSize(at.width(), at.height());
+        label.relocate(position.x(), position.y());
+        label.setMinSize(position.width(), position.height());
+        label.setMaxSize(position.width(), position.height());
         return label;
     }
 
     private VBox box(Box box) {
-        var made = new VBox();
-        made.getStyleClass().add("machine-box");
-        made.relocate(box.at().x(), box.at().y());
-        made.setMinSize(box.at().width(), box.at().height());
-        made.setMaxSize(box.at().width(), box.at().height());
-        box.title().forEach(text -> made.getChildren().add(text(text, "machine-title")));
-        box.staying().forEach(text -> made.getChildren().add(text(text, "machine-staying")));
-        var here = text("", "machine-hosts");
-        hosts.add(here);
-        made.getChildren().add(here);
+        var created = new VBox();
+        created.getStyleClass().add("machine-box");
+        created.relocate(box.at().x(), box.at().y());
+        created.setMinSize(box.at().width(), box.at().height());
+        created.setMaxSize(box.at().width(), box.at().height());
+        box.title().forEach(text -> created.getChildren().add(text(text, "machine-title")));
+        box.staying().forEach(text -> created.getChildren().add(text(text, "machine-staying")));
+        var hostsLabel = text("", "machine-hosts");
+        hosts.add(hostsLabel);
+        created.getChildren().add(hostsLabel);
         if (!box.staying().isEmpty()) {
-            var all = box.staying().stream().collect(Collectors.joining("\n"));
+            var selfLoops = box.staying().stream().collect(Collectors.joining("\n"));
             Tooltip.install(
-                    made,
-                    Buttons.tooltip("Steps that leave the displayed fields unchanged:\n" + all));
+                    created,
+                    Buttons.tooltip(
+                            "Steps that leave the displayed fields unchanged:\n" + selfLoops));
         }
-        return made;
+        return created;
     }
 
     private static Label text(String text, String style) {

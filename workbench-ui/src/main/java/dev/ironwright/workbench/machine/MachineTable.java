@@ -42,7 +42,9 @@ final class MachineTable extends TableView<MachineTable.Line> {
                         super.updateItem(line, empty);
                         pseudoClassStateChanged(
                                 TAKEN,
-                                !empty && line != null && highlights.taken().contains(line.edge));
+                                !empty
+                                        && line != null
+                                        && highlights.takenEdges().contains(line.edge));
                     }
                 });
     }
@@ -63,8 +65,8 @@ final class MachineTable extends TableView<MachineTable.Line> {
         getItems().setAll(lines);
     }
 
-    void light(Highlights now) {
-        highlights = now;
+    void highlight(Highlights updated) {
+        highlights = updated;
         refresh();
     }
 

@@ -33,9 +33,9 @@ public final class MachineView extends VBox {
     private final MachineTable table = new MachineTable();
     private final ComboBox<String> subjects = new ComboBox<>();
     private final MenuButton fields = new MenuButton();
-    private final Label remark = new Label();
+    private final Label warning = new Label();
     private Optional<MachineGraph> graph = Optional.empty();
-    private boolean filling;
+    private boolean updating;
 
     /// @param save saves the graph to show it to others
     /// @param shown true while somebody looks at it
@@ -43,112 +43,117 @@ public final class MachineView extends VBox {
             MachineViewModel model, Consumer<Exported<?>> save, ObservableValue<Boolean> shown) {
         this.model = model;
         getStyleClass().add("machine");
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.SHARE_2,
                         "No state machine yet",
                         "Run a search (F5) to see each host's states and transitions,"
                                 + " with the current trace highlighted.");
-        var body = new StackPane(zoom, table, none);
+        var body = new StackPane(zoom, table, placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().setAll(head(save), remark, body);
-        model.subjectsProperty().subscribe(all -> fill(() -> subjects.getItems().setAll(all)));
-        model.drawnProperty()
-                .subscribe(now -> {
-                    Panes.show(none, now.isEmpty());
-                    show(now);
+        getChildren().setAll(header(save), warning, body);
+        model.subjectsProperty()
+                .subscribe(names -> updateSilently(() -> subjects.getItems().setAll(names)));
+        model.shownMachineProperty()
+                .subscribe(current -> {
+                    Panes.show(placeholder, current.isEmpty());
+                    show(current);
                 });
         model.highlightsProperty()
                 .subscribe(highlights -> {
-                    graph.ifPresent(it -> light(it, highlights));
-                    table.light(highlights);
+                    graph.ifPresent(it -> highlight(it, highlights));
+                    table.highlight(highlights);
                 });
-        shown.subscribe((before, now) -> {
-            if (!before.equals(now)) {
-                model.watch(now);
+        shown.subscribe((before, current) -> {
+            if (!before.equals(current)) {
+                model.setVisible(current);
             }
         });
         if (shown.getValue()) {
-            model.watch(true);
+            model.setVisible(true);
         }
     }
 
-    private Node head(Consumer<Exported<?>> save) {
-        var saving =
+    private Node header(Consumer<Exported<?>> save) {
+        var saveButton =
                 Buttons.icon(
                         Feather.SAVE, "Save this graph…", () -> model.exported().ifPresent(save));
-        saving.setId("save-machine");
+        saveButton.setId("save-machine");
         subjects.setId("machine-host");
         subjects.setMinWidth(USE_PREF_SIZE);
         subjects.setTooltip(Buttons.tooltip("Select a host, or all hosts of a role"));
         subjects.valueProperty()
-                .subscribe(now -> {
-                    if (!filling && now != null) {
-                        model.choose(now);
+                .subscribe(current -> {
+                    if (!updating && current != null) {
+                        model.selectSubject(current);
                     }
                 });
         fields.setId("machine-fields");
         fields.setTooltip(Buttons.tooltip("Select the fields that distinguish states"));
-        remark.getStyleClass().add("machine-remark");
-        remark.textProperty().subscribe(text -> Panes.show(remark, !text.isEmpty()));
-        var head =
+        warning.getStyleClass().add("machine-remark");
+        warning.textProperty().subscribe(text -> Panes.show(warning, !text.isEmpty()));
+        var header =
                 new HBox(
                         8,
                         subjects,
                         fields,
                         Panes.spacer(),
-                        Buttons.icon(Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", zoom::smaller),
-                        Buttons.icon(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", zoom::larger),
+                        Buttons.icon(Feather.ZOOM_OUT, "Zoom out (Ctrl+wheel)", zoom::zoomOut),
+                        Buttons.icon(Feather.ZOOM_IN, "Zoom in (Ctrl+wheel)", zoom::zoomIn),
                         Buttons.icon(Feather.MAXIMIZE, "Zoom to fit", zoom::fit),
-                        saving,
+                        saveButton,
                         Buttons.icon(
                                 Feather.TERMINAL,
                                 "Copy the command that exports this graph",
                                 () -> CopyField.copy(model.command())));
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("machine-tools");
-        return head;
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("machine-tools");
+        return header;
     }
 
-    private void show(Optional<ShownMachine> drawn) {
-        graph = drawn.flatMap(ShownMachine::diagram).map(MachineGraph::new);
+    private void show(Optional<ShownMachine> machine) {
+        graph = machine.flatMap(ShownMachine::diagram).map(MachineGraph::new);
         graph.ifPresent(it -> {
             zoom.show(it);
-            light(it, model.highlightsProperty().get());
+            highlight(it, model.highlightsProperty().get());
         });
         Panes.show(zoom, graph.isPresent());
-        Panes.show(table, drawn.isPresent() && graph.isEmpty());
-        drawn.ifPresent(now -> {
-            fill(() -> subjects.setValue(now.machine().subject()));
+        Panes.show(table, machine.isPresent() && graph.isEmpty());
+        machine.ifPresent(current -> {
+            updateSilently(() -> subjects.setValue(current.machine().subject()));
             if (graph.isEmpty()) {
-                table.show(now.machine());
+                table.show(current.machine());
             }
             fields.setText(
-                    now.machine().fields().isEmpty()
+                    current.machine().fields().isEmpty()
                             ? "No field"
-                            : String.join(", ", now.machine().fields()));
-            fields.getItems().setAll(now.known().stream().map(it -> field(it, now)).toList());
+                            : String.join(", ", current.machine().fields()));
+            fields.getItems()
+                    .setAll(
+                            current.availableFields().stream()
+                                    .map(it -> fieldItem(it, current))
+                                    .toList());
         });
-        remark.setText(drawn.isPresent() ? model.remark() : "");
+        warning.setText(machine.isPresent() ? model.warning() : "");
     }
 
-    private void light(MachineGraph drawn, Highlights highlights) {
-        drawn.light(highlights);
-        drawn.changed(highlights).ifPresent(zoom::reveal);
+    private void highlight(MachineGraph machineGraph, Highlights highlights) {
+        machineGraph.highlight(highlights);
+        machineGraph.focusBounds(highlights).ifPresent(zoom::reveal);
     }
 
     /// An entry that leaves the menu open, since several are chosen.
-    private CustomMenuItem field(String name, ShownMachine now) {
+    private CustomMenuItem fieldItem(String name, ShownMachine current) {
         var box = new CheckBox(name);
         box.setMnemonicParsing(false);
-        box.setSelected(now.machine().fields().contains(name));
-        box.setOnAction(_ -> model.choose(name, box.isSelected()));
+        box.setSelected(current.machine().fields().contains(name));
+        box.setOnAction(_ -> model.setFieldIncluded(name, box.isSelected()));
         return new CustomMenuItem(box, false);
     }
 
-    private void fill(Runnable task) {
-        filling = true;
+    private void updateSilently(Runnable task) {
+        updating = true;
         task.run();
-        filling = false;
+        updating = false;
     }
 }

@@ -24,7 +24,7 @@ public final class MachineViewModel {
 
     private final ReadOnlyObjectWrapper<List<String>> subjects =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<ShownMachine>> drawn =
+    private final ReadOnlyObjectWrapper<Optional<ShownMachine>> shownMachine =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Highlights> highlights =
             new ReadOnlyObjectWrapper<>(Highlights.NOTHING);
@@ -32,14 +32,14 @@ public final class MachineViewModel {
     private Optional<Machines> machines = Optional.empty();
     private Optional<Trace> trace = Optional.empty();
     private TracePath path = TracePath.NONE;
-    private String model = "";
+    private String modelSpec = "";
     private int selected;
-    private int watchers;
+    private int visibleViews;
     private boolean working;
 
     public MachineViewModel(Threads threads) {
         job = new BackgroundJob<>(threads);
-        drawn.subscribe(this::light);
+        shownMachine.subscribe(this::updateHighlights);
     }
 
     /// Whose state machines there are; see [Machines#subjects].
@@ -47,8 +47,8 @@ public final class MachineViewModel {
         return subjects.getReadOnlyProperty();
     }
 
-    ReadOnlyObjectProperty<Optional<ShownMachine>> drawnProperty() {
-        return drawn.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Optional<ShownMachine>> shownMachineProperty() {
+        return shownMachine.getReadOnlyProperty();
     }
 
     ReadOnlyObjectProperty<Highlights> highlightsProperty() {
@@ -58,21 +58,21 @@ public final class MachineViewModel {
     /// Shows the hosts of another search, or nothing.
     ///
     /// @param spec what names the model on the command line
-    public void show(String spec, Optional<Report> searched) {
-        model = spec;
-        report = searched;
+    public void show(String spec, Optional<Report> searchReport) {
+        modelSpec = spec;
+        report = searchReport;
         machines = Optional.empty();
-        job.drop();
+        job.discard();
         working = false;
         subjects.set(List.of());
-        drawn.set(Optional.empty());
-        read();
+        shownMachine.set(Optional.empty());
+        loadIfVisible();
     }
 
     /// Lights up the way of a trace.
-    public void follow(Optional<Trace> shown) {
+    public void setTrace(Optional<Trace> shown) {
         trace = shown;
-        light();
+        updateHighlights();
     }
 
     /// Shows where hosts are after this step of the trace.
@@ -82,54 +82,60 @@ public final class MachineViewModel {
     }
 
     /// Records that a view became visible or hidden.
-    void watch(boolean shown) {
-        watchers += shown ? 1 : -1;
-        read();
+    void setVisible(boolean shown) {
+        visibleViews += shown ? 1 : -1;
+        loadIfVisible();
     }
 
-    private void read() {
-        if (watchers <= 0 || machines.isPresent() || working || report.isEmpty()) {
+    private void loadIfVisible() {
+        if (visibleViews <= 0 || machines.isPresent() || working || report.isEmpty()) {
             return;
         }
-        var searched = report.get();
-        ask(() -> {
-            var read = Machines.of(searched);
-            var first = ShownMachine.of(read, read.subjects().getFirst(), Optional.empty());
+        var searchReport = report.get();
+        runInBackground(() -> {
+            var loaded = Machines.of(searchReport);
+            var first = ShownMachine.of(loaded, loaded.subjects().getFirst(), Optional.empty());
             return () -> {
-                machines = Optional.of(read);
-                subjects.set(read.subjects());
-                drawn.set(Optional.of(first));
+                machines = Optional.of(loaded);
+                subjects.set(loaded.subjects());
+                shownMachine.set(Optional.of(first));
             };
         });
     }
 
     /// Shows this host, or all hosts of a role.
-    void choose(String subject) {
-        if (drawn.get().filter(now -> now.machine().subject().equals(subject)).isEmpty()) {
+    void selectSubject(String subject) {
+        if (shownMachine
+                .get()
+                .filter(current -> current.machine().subject().equals(subject))
+                .isEmpty()) {
             draw(subject, Optional.empty());
         }
     }
 
     /// Tells states apart by this field too, or no longer.
-    void choose(String field, boolean wanted) {
-        drawn.get()
-                .ifPresent(now -> {
-                    var fields = new ArrayList<>(now.known());
+    void setFieldIncluded(String field, boolean included) {
+        shownMachine
+                .get()
+                .ifPresent(current -> {
+                    var fields = new ArrayList<>(current.availableFields());
                     fields.removeIf(each ->
-                            each.equals(field) ? !wanted : !now.machine().fields().contains(each));
-                    draw(now.machine().subject(), Optional.of(fields));
+                            each.equals(field)
+                                    ? !included
+                                    : !current.machine().fields().contains(each));
+                    draw(current.machine().subject(), Optional.of(fields));
                 });
     }
 
     private void draw(String subject, Optional<List<String>> fields) {
-        machines.ifPresent(read ->
-                ask(() -> {
-                    var next = ShownMachine.of(read, subject, fields);
-                    return () -> drawn.set(Optional.of(next));
+        machines.ifPresent(loaded ->
+                runInBackground(() -> {
+                    var next = ShownMachine.of(loaded, subject, fields);
+                    return () -> shownMachine.set(Optional.of(next));
                 }));
     }
 
-    private void ask(Threads.Task<Runnable> task) {
+    private void runInBackground(Threads.Task<Runnable> task) {
         working = true;
         job.start(
                 task,
@@ -139,16 +145,17 @@ public final class MachineViewModel {
                 });
     }
 
-    private void light() {
+    private void updateHighlights() {
         path =
-                drawn.get()
-                        .flatMap(now -> trace.map(it -> TracePath.of(now.machine(), it)))
+                shownMachine
+                        .get()
+                        .flatMap(current -> trace.map(it -> TracePath.of(current.machine(), it)))
                         .orElse(TracePath.NONE);
         select(selected);
     }
 
     /// Returns a warning if the graph may be incomplete, or an empty string.
-    String remark() {
+    String warning() {
         return report.filter(it -> !it.exploredAll())
                 .map(_ -> "The search ended early, so the graph may be incomplete")
                 .or(() ->
@@ -161,23 +168,25 @@ public final class MachineViewModel {
 
     /// The graph that is shown, to be saved; empty for a table.
     Optional<Exported<?>> exported() {
-        return drawn.get()
-                .filter(now -> now.machine().isReadable())
-                .map(now ->
+        return shownMachine
+                .get()
+                .filter(current -> current.machine().isReadable())
+                .map(current ->
                         new Exported<>(
-                                FileFormats.MACHINE, new WalkedMachine(now.machine(), path)));
+                                FileFormats.MACHINE, new WalkedMachine(current.machine(), path)));
     }
 
     /// The command that saves what is shown.
     String command() {
-        return drawn.get()
-                .map(now ->
+        return shownMachine
+                .get()
+                .map(current ->
                         "./ironwright states %s --host %s --fields %s --save-as %s.svg"
                                 .formatted(
-                                        model,
-                                        now.machine().subject(),
-                                        String.join(",", now.machine().fields()),
-                                        now.machine().subject()))
+                                        modelSpec,
+                                        current.machine().subject(),
+                                        String.join(",", current.machine().fields()),
+                                        current.machine().subject()))
                 .orElse("");
     }
 }

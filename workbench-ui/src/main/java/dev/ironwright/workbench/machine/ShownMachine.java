@@ -9,12 +9,13 @@ import java.util.Optional;
 
 /// A state machine prepared for display.
 ///
-/// @param known the state fields that the user can select
+/// @param availableFields the state fields that the user can select
 /// @param diagram the graph layout, or empty if the machine is too large to draw
-record ShownMachine(StateMachine machine, List<String> known, Optional<StateDiagram> diagram) {
+record ShownMachine(
+        StateMachine machine, List<String> availableFields, Optional<StateDiagram> diagram) {
 
     /// A node names the hosts that are in it on a line of this length.
-    private static final int MOST_LETTERS = 40;
+    private static final int MAX_HOST_LINE_LENGTH = 40;
 
     /// Takes long where hosts have many states.
     ///
@@ -23,12 +24,12 @@ record ShownMachine(StateMachine machine, List<String> known, Optional<StateDiag
         var chosen = fields.orElseGet(() -> machines.suggested(subject));
         var machine = machines.machine(subject, chosen);
         var hosts = String.join(" ", machines.hosts(subject));
-        var room = hosts.substring(0, Math.min(hosts.length(), MOST_LETTERS));
+        var widestHostLine = hosts.substring(0, Math.min(hosts.length(), MAX_HOST_LINE_LENGTH));
         return new ShownMachine(
                 machine,
                 machines.fields(subject),
                 machine.isReadable()
-                        ? Optional.of(StateDiagram.of(machine, room))
+                        ? Optional.of(StateDiagram.of(machine, widestHostLine))
                         : Optional.empty());
     }
 }

@@ -70,7 +70,7 @@ public final class Manual {
     }
 
     /// The manual that comes with the program.
-    public static Manual ofProgram() {
+    public static Manual bundled() {
         return new Manual(name -> {
             var file = Manual.class.getResourceAsStream("pages/" + name);
             if (file == null) {
@@ -99,12 +99,12 @@ public final class Manual {
             tree.accept(new Links());
             var links = new StringBuilder();
             PAGES.forEach(each -> links.append("<a href=\"%s.html\">%1$s</a> ".formatted(each)));
-            return head(page, links.toString())
+            return header(page, links.toString())
                     + HtmlRenderer.builder().extensions(EXTENSIONS).build().render(tree);
         }
     }
 
-    private static String head(String page, String links) {
+    private static String header(String page, String links) {
         return """
         <!doctype html>
         <meta charset="utf-8">
@@ -131,11 +131,11 @@ public final class Manual {
 
         @Override
         public void visit(Link link) {
-            var to = link.getDestination();
-            var page = to.replaceFirst("\\.md(#.*)?$", "");
+            var destination = link.getDestination();
+            var page = destination.replaceFirst("\\.md(#.*)?$", "");
             if (PAGES.contains(page)) {
-                link.setDestination(to.replaceFirst("\\.md", ".html"));
-            } else if (!to.startsWith("#") && !to.startsWith("https:")) {
+                link.setDestination(destination.replaceFirst("\\.md", ".html"));
+            } else if (!destination.startsWith("#") && !destination.startsWith("https:")) {
                 unlink(link);
             }
         }

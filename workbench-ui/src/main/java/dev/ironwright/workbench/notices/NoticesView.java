@@ -80,10 +80,10 @@ public final class NoticesView extends VBox {
         text.setWrapText(true);
         text.setMaxSize(Double.MAX_VALUE, MAX_TEXT_HEIGHT);
         HBox.setHgrow(text, Priority.ALWAYS);
-        var fault = notice.kind() == Kind.FAULT;
-        var line = new HBox(10, Icons.of(fault ? Feather.ALERT_TRIANGLE : Feather.INFO), text);
+        var isError = notice.kind() == Kind.ERROR;
+        var line = new HBox(10, Icons.of(isError ? Feather.ALERT_TRIANGLE : Feather.INFO), text);
         line.setAlignment(Pos.CENTER_LEFT);
-        line.getStyleClass().addAll("notice", fault ? "notice-fault" : "notice-information");
+        line.getStyleClass().addAll("notice", isError ? "notice-fault" : "notice-information");
         if (!notice.details().isEmpty()) {
             line.getChildren()
                     .add(Buttons.link("Copy details", () -> CopyField.copy(notice.details())));

@@ -25,10 +25,10 @@ public final class NoticesViewModel {
     /// The severity of a notification.
     public enum Kind {
         INFORMATION,
-        FAULT
+        ERROR
     }
 
-    private static final int MOST = 3;
+    private static final int MAX_NOTICES = 3;
     private static final Duration BASE_LIFETIME = Duration.ofSeconds(6);
     private static final Duration TIME_PER_CHARACTER = Duration.ofMillis(60);
 
@@ -45,17 +45,17 @@ public final class NoticesViewModel {
     }
 
     /// Tells something that went as it should.
-    public void tell(String text) {
+    public void inform(String text) {
         add(new Notice(Kind.INFORMATION, text, ""));
     }
 
     /// Tells what was thrown and by whom.
-    public void fault(Throwable thrown) {
+    public void reportError(Throwable thrown) {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
         var message = thrown.getMessage();
         var text = message == null || message.isBlank() ? thrown.toString() : message;
-        add(new Notice(Kind.FAULT, text, trace.toString()));
+        add(new Notice(Kind.ERROR, text, trace.toString()));
     }
 
     public void dismiss(Notice notice) {
@@ -64,8 +64,8 @@ public final class NoticesViewModel {
     }
 
     /// Dismisses all faults, when they no longer apply.
-    public void dismissFaults() {
-        notices.removeIf(notice -> notice.kind() == Kind.FAULT);
+    public void dismissErrors() {
+        notices.removeIf(notice -> notice.kind() == Kind.ERROR);
     }
 
     /// While true, no notice ages.
@@ -76,10 +76,10 @@ public final class NoticesViewModel {
     /// Ages the notices, and dismisses those that have expired.
     public void elapse(Duration time) {
         if (!paused.get()) {
-            remaining.replaceAll((_, left) -> left.minus(time));
+            remaining.replaceAll((_, timeLeft) -> timeLeft.minus(time));
             Map.copyOf(remaining)
-                    .forEach((notice, left) -> {
-                        if (!left.isPositive()) {
+                    .forEach((notice, timeLeft) -> {
+                        if (!timeLeft.isPositive()) {
                             dismiss(notice);
                         }
                     });
@@ -88,7 +88,7 @@ public final class NoticesViewModel {
 
     private void add(Notice notice) {
         notices.removeIf(each -> each.kind() == notice.kind() && each.text().equals(notice.text()));
-        if (notices.size() == MOST) {
+        if (notices.size() == MAX_NOTICES) {
             dismiss(
                     notices.reversed().stream()
                             .filter(each -> each.kind() == Kind.INFORMATION)
@@ -96,8 +96,8 @@ public final class NoticesViewModel {
                             .orElse(notices.getLast()));
         }
         if (notice.kind() == Kind.INFORMATION) {
-            var reading = TIME_PER_CHARACTER.multipliedBy(notice.text().length());
-            remaining.put(notice, BASE_LIFETIME.plus(reading));
+            var readingTime = TIME_PER_CHARACTER.multipliedBy(notice.text().length());
+            remaining.put(notice, BASE_LIFETIME.plus(readingTime));
         }
         notices.addFirst(notice);
     }

@@ -35,6 +35,8 @@ public final class DiagramViews {
             ObservableValue<Palette> palette,
             Consumer<Exported<?>> save) {
         return new Diagram(
-                name, model.knownProperty(), shown -> new PictureView(model, palette, save, shown));
+                name,
+                model.availableProperty(),
+                shown -> new PictureView(model, palette, save, shown));
     }
 }

@@ -36,24 +36,24 @@ public final class ExecutionDiagrams {
 
     /// Draws another execution.
     ///
-    /// @param place the selected state
-    public void show(Instance instance, Trace trace, int place) {
-        machine.follow(Optional.of(trace));
-        machine.select(place);
-        pictures.show(Optional.of(instance), trace.states(), place);
-        histories.show(Optional.of(instance), trace.states(), place);
+    /// @param stateIndex the selected state
+    public void show(Instance instance, Trace trace, int stateIndex) {
+        machine.setTrace(Optional.of(trace));
+        machine.select(stateIndex);
+        pictures.show(Optional.of(instance), trace.states(), stateIndex);
+        histories.show(Optional.of(instance), trace.states(), stateIndex);
     }
 
     public void clear() {
-        machine.follow(Optional.empty());
+        machine.setTrace(Optional.empty());
         pictures.show(Optional.empty(), List.of(), 0);
         histories.show(Optional.empty(), List.of(), 0);
     }
 
     /// Draws this state of the execution.
-    public void select(int place) {
-        machine.select(place);
-        pictures.select(place);
-        histories.select(place);
+    public void select(int stateIndex) {
+        machine.select(stateIndex);
+        pictures.select(stateIndex);
+        histories.select(stateIndex);
     }
 }

@@ -47,7 +47,7 @@ final class JavaFxPen implements Pen {
 
     @Override
     public void path(List<Point2D> points, double width, java.awt.Color colour) {
-        var line = new Polyline(numbers(points));
+        var line = new Polyline(coordinates(points));
         line.setStroke(colour(colour));
         line.setStrokeWidth(width);
         add(line);
@@ -55,34 +55,34 @@ final class JavaFxPen implements Pen {
 
     @Override
     public void shape(List<Point2D> corners, java.awt.Color fill) {
-        var shape = new Polygon(numbers(corners));
+        var shape = new Polygon(coordinates(corners));
         shape.setFill(colour(fill));
         add(shape);
     }
 
-    private static double[] numbers(List<Point2D> points) {
+    private static double[] coordinates(List<Point2D> points) {
         return points.stream()
-                .flatMap(at -> Stream.of(at.getX(), at.getY()))
+                .flatMap(position -> Stream.of(position.getX(), position.getY()))
                 .mapToDouble(Double::doubleValue)
                 .toArray();
     }
 
     @Override
-    public void box(Bounds at, java.awt.Color fill, java.awt.Color border) {
-        var box = new Rectangle(at.x(), at.y(), at.width(), at.height());
+    public void box(Bounds position, java.awt.Color fill, java.awt.Color border) {
+        var box = new Rectangle(position.x(), position.y(), position.width(), position.height());
         box.setArcWidth(8);
         box.setArcHeight(8);
         fill(box, fill, border);
     }
 
     @Override
-    public void oval(Bounds at, java.awt.Color fill, java.awt.Color border) {
+    public void oval(Bounds position, java.awt.Color fill, java.awt.Color border) {
         fill(
                 new Ellipse(
-                        at.x() + at.width() / 2,
-                        at.y() + at.height() / 2,
-                        at.width() / 2,
-                        at.height() / 2),
+                        position.x() + position.width() / 2,
+                        position.y() + position.height() / 2,
+                        position.width() / 2,
+                        position.height() / 2),
                 fill,
                 border);
     }
@@ -94,7 +94,7 @@ final class JavaFxPen implements Pen {
     }
 
     @Override
-    public void text(String text, Point2D at, Type type, String whole) {
+    public void text(String text, Point2D position, Type type, String fullText) {
         var shown = new Text(text);
         shown.getStyleClass().add("picture-text");
         var weight = type.bold() ? FontWeight.BOLD : FontWeight.NORMAL;
@@ -109,10 +109,10 @@ final class JavaFxPen implements Pen {
                         Fonts.TEXT));
         shown.setFill(colour(type.colour()));
         shown.setTextOrigin(VPos.CENTER);
-        shown.setY(at.getY());
-        shown.setX(at.getX() - type.anchor() * shown.getLayoutBounds().getWidth());
-        if (!text.equals(whole)) {
-            Tooltip.install(shown, Buttons.tooltip(whole));
+        shown.setY(position.getY());
+        shown.setX(position.getX() - type.anchor() * shown.getLayoutBounds().getWidth());
+        if (!text.equals(fullText)) {
+            Tooltip.install(shown, Buttons.tooltip(fullText));
         }
         add(shown);
     }

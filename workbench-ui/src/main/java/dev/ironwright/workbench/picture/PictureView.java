@@ -4,7 +4,7 @@ import dev.ironwright.invariants.report.diagram.Exported;
 import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.ZoomPane;
-import dev.ironwright.workbench.picture.StateDrawings.Drawn;
+import dev.ironwright.workbench.picture.StateDrawings.StateDrawing;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.value.ObservableValue;
@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 /// Displays a zoomable drawing of the selected state, with an export button.
 final class PictureView extends StackPane {
 
-    private static final double LARGEST = 2.5;
-    private static final double SMALLEST = 0.5;
+    private static final double MAX_SCALE = 2.5;
+    private static final double MIN_SCALE = 0.5;
 
     private final ObservableValue<Palette> palette;
-    private final ZoomPane zoom = new ZoomPane(SMALLEST, LARGEST);
+    private final ZoomPane zoom = new ZoomPane(MIN_SCALE, MAX_SCALE);
 
     /// @param save saves a picture to show it to others
     /// @param shown true while somebody looks at it
@@ -36,26 +36,26 @@ final class PictureView extends StackPane {
         this.palette = palette;
         getStyleClass().add("picture");
         setMinSize(0, 0);
-        var saving =
+        var saveButton =
                 Buttons.icon(
                         Feather.SAVE,
                         "Save this picture…",
                         () ->
-                                model.drawnProperty()
+                                model.selectedDrawingProperty()
                                         .get()
                                         .ifPresent(it -> save.accept(it.exported())));
-        saving.setId("save-picture");
-        StackPane.setAlignment(saving, Pos.TOP_RIGHT);
-        getChildren().setAll(zoom, saving);
-        model.drawnProperty().subscribe(this::show);
-        palette.subscribe(_ -> show(model.drawnProperty().get()));
-        shown.subscribe(model::watch);
+        saveButton.setId("save-picture");
+        StackPane.setAlignment(saveButton, Pos.TOP_RIGHT);
+        getChildren().setAll(zoom, saveButton);
+        model.selectedDrawingProperty().subscribe(this::show);
+        palette.subscribe(_ -> show(model.selectedDrawingProperty().get()));
+        shown.subscribe(model::setVisible);
     }
 
-    private void show(Optional<Drawn> drawn) {
+    private void show(Optional<StateDrawing> drawing) {
         var pane = new Pane();
         pane.getStyleClass().add("picture-pane");
-        drawn.map(it -> it.drawing().apply(colours()))
+        drawing.map(it -> it.drawing().apply(colours()))
                 .ifPresent(it -> {
                     pane.setMinSize(it.width(), it.height());
                     pane.setMaxSize(it.width(), it.height());

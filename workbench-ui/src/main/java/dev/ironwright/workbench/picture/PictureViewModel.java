@@ -2,7 +2,7 @@ package dev.ironwright.workbench.picture;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.picture.StateDrawings.Drawn;
+import dev.ironwright.workbench.picture.StateDrawings.StateDrawing;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
@@ -19,15 +19,15 @@ final class PictureViewModel {
 
     private final StateDrawings kind;
     private final BackgroundJob<Void> job;
-    private final ReadOnlyBooleanWrapper known = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyObjectWrapper<Optional<Drawn>> drawn =
+    private final ReadOnlyBooleanWrapper available = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyObjectWrapper<Optional<StateDrawing>> selectedDrawing =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Instance> instance = Optional.empty();
     private List<GlobalState> states = List.of();
-    private List<Drawn> diagrams = List.of();
+    private List<StateDrawing> diagrams = List.of();
     private int selected;
-    private boolean watched;
-    private boolean current = true;
+    private boolean visible;
+    private boolean upToDate = true;
 
     PictureViewModel(StateDrawings kind, Threads threads) {
         this.kind = kind;
@@ -35,52 +35,52 @@ final class PictureViewModel {
     }
 
     /// True when there is something to draw.
-    ReadOnlyBooleanProperty knownProperty() {
-        return known.getReadOnlyProperty();
+    ReadOnlyBooleanProperty availableProperty() {
+        return available.getReadOnlyProperty();
     }
 
     /// The selected state, when it is drawn.
-    ReadOnlyObjectProperty<Optional<Drawn>> drawnProperty() {
-        return drawn.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Optional<StateDrawing>> selectedDrawingProperty() {
+        return selectedDrawing.getReadOnlyProperty();
     }
 
     /// Shows another execution, or nothing.
-    void show(Optional<Instance> of, List<GlobalState> all, int place) {
-        instance = of;
-        states = all;
-        selected = place;
-        current = false;
-        job.drop();
-        known.set(of.filter(it -> kind.isThere(it, all)).isPresent());
-        if (!known.get()) {
+    void show(Optional<Instance> newInstance, List<GlobalState> traceStates, int stateIndex) {
+        instance = newInstance;
+        states = traceStates;
+        selected = stateIndex;
+        upToDate = false;
+        job.discard();
+        available.set(newInstance.filter(it -> kind.isAvailable(it, traceStates)).isPresent());
+        if (!available.get()) {
             diagrams = List.of();
-            drawn.set(Optional.empty());
+            selectedDrawing.set(Optional.empty());
         }
         draw();
     }
 
-    void select(int place) {
-        selected = place;
-        if (current) {
+    void select(int stateIndex) {
+        selected = stateIndex;
+        if (upToDate) {
             update();
         }
     }
 
     /// Records whether the view is visible.
-    void watch(boolean now) {
-        watched = now;
+    void setVisible(boolean isVisible) {
+        visible = isVisible;
         draw();
     }
 
     private void draw() {
-        if (!watched || current || !known.get()) {
+        if (!visible || upToDate || !available.get()) {
             return;
         }
-        current = true;
+        upToDate = true;
         var model = instance.orElseThrow();
-        var all = states;
+        var traceStates = states;
         job.start(
-                () -> kind.all(model, all),
+                () -> kind.drawAll(model, traceStates),
                 result -> {
                     diagrams = result;
                     update();
@@ -88,7 +88,7 @@ final class PictureViewModel {
     }
 
     private void update() {
-        drawn.set(
+        selectedDrawing.set(
                 selected < diagrams.size()
                         ? Optional.of(diagrams.get(selected))
                         : Optional.empty());

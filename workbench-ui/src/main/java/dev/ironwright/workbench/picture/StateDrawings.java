@@ -21,15 +21,15 @@ enum StateDrawings {
     /// The custom picture defined by the model.
     PICTURE {
         @Override
-        boolean isThere(Instance instance, List<GlobalState> states) {
+        boolean isAvailable(Instance instance, List<GlobalState> states) {
             return StatePictures.isDrawn(instance);
         }
 
         @Override
-        List<Drawn> all(Instance instance, List<GlobalState> states) {
+        List<StateDrawing> drawAll(Instance instance, List<GlobalState> states) {
             return PictureDiagram.of(StatePictures.of(instance, states)).stream()
                     .map(diagram ->
-                            new Drawn(
+                            new StateDrawing(
                                     colours -> new PictureDrawing(diagram, colours),
                                     new Exported<>(
                                             FileFormats.DRAWING,
@@ -40,34 +40,34 @@ enum StateDrawings {
     /// The history of client operations up to the state.
     HISTORY {
         @Override
-        boolean isThere(Instance instance, List<GlobalState> states) {
+        boolean isAvailable(Instance instance, List<GlobalState> states) {
             return !states.isEmpty() && HistoryDiagram.of(states.getFirst()).isPresent();
         }
 
         @Override
-        List<Drawn> all(Instance instance, List<GlobalState> states) {
-            var all = new ArrayList<Drawn>();
+        List<StateDrawing> drawAll(Instance instance, List<GlobalState> states) {
+            var drawings = new ArrayList<StateDrawing>();
             states.stream()
                     .limit(states.size() - 1L)
                     .map(state -> HistoryDiagram.of(state).orElseThrow())
-                    .forEach(history -> all.add(drawn(history)));
+                    .forEach(history -> drawings.add(toDrawing(history)));
             // Only the last state can be one that no order explains.
-            all.add(drawn(HistoryDiagram.of(states.getLast(), instance).orElseThrow()));
-            return all;
+            drawings.add(toDrawing(HistoryDiagram.of(states.getLast(), instance).orElseThrow()));
+            return drawings;
         }
 
-        private static Drawn drawn(HistoryDiagram history) {
-            return new Drawn(
+        private static StateDrawing toDrawing(HistoryDiagram history) {
+            return new StateDrawing(
                     colours -> new HistoryDrawing(history, colours),
                     new Exported<>(FileFormats.HISTORY, history));
         }
     };
 
     /// A drawing of one state, as a function of the theme's colours and in exportable form.
-    record Drawn(Function<PictureColours, Drawing> drawing, Exported<?> exported) {}
+    record StateDrawing(Function<PictureColours, Drawing> drawing, Exported<?> exported) {}
 
-    abstract boolean isThere(Instance instance, List<GlobalState> states);
+    abstract boolean isAvailable(Instance instance, List<GlobalState> states);
 
     /// One for each state. May take long.
-    abstract List<Drawn> all(Instance instance, List<GlobalState> states);
+    abstract List<StateDrawing> drawAll(Instance instance, List<GlobalState> states);
 }

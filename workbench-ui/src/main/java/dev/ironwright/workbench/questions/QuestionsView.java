@@ -24,20 +24,20 @@ import java.util.Optional;
 public final class QuestionsView extends StackPane {
 
     private final QuestionsViewModel model;
-    private final Node behind;
-    private @Nullable Node focused;
+    private final Node blockedContent;
+    private @Nullable Node previousFocus;
 
-    /// @param behind what can do nothing while something is asked
-    public QuestionsView(QuestionsViewModel model, Node behind) {
+    /// @param blockedContent what can do nothing while something is asked
+    public QuestionsView(QuestionsViewModel model, Node blockedContent) {
         this.model = model;
-        this.behind = behind;
+        this.blockedContent = blockedContent;
         getStyleClass().add("question-shade");
-        addEventHandler(KeyEvent.KEY_PRESSED, this::press);
+        addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
         model.questionProperty().subscribe(this::show);
     }
 
     /// No key that means something in the window does so while something is asked.
-    private void press(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         if (event.getCode() == KeyCode.ESCAPE) {
             model.cancel();
         }
@@ -46,20 +46,20 @@ public final class QuestionsView extends StackPane {
         }
     }
 
-    private void show(Optional<Question> asked) {
-        setVisible(asked.isPresent());
+    private void show(Optional<Question> question) {
+        setVisible(question.isPresent());
         getChildren().clear();
-        if (asked.isEmpty()) {
-            behind.setDisable(false);
-            Optional.ofNullable(focused).ifPresent(Node::requestFocus);
-            focused = null;
+        if (question.isEmpty()) {
+            blockedContent.setDisable(false);
+            Optional.ofNullable(previousFocus).ifPresent(Node::requestFocus);
+            previousFocus = null;
             return;
         }
-        if (getScene() != null && focused == null) {
-            focused = getScene().getFocusOwner();
+        if (getScene() != null && previousFocus == null) {
+            previousFocus = getScene().getFocusOwner();
         }
-        behind.setDisable(true);
-        var card = card(asked.get());
+        blockedContent.setDisable(true);
+        var card = card(question.get());
         getChildren().add(card);
         card.lookupAll(".button").stream()
                 .filter(button -> !button.getStyleClass().contains(Styles.DANGER))
@@ -67,16 +67,16 @@ public final class QuestionsView extends StackPane {
                 .ifPresent(Node::requestFocus);
     }
 
-    private VBox card(Question asked) {
-        var title = new Label(asked.title());
+    private VBox card(Question question) {
+        var title = new Label(question.title());
         title.getStyleClass().add("question-title");
         title.setWrapText(true);
-        var text = new Label(asked.text());
+        var text = new Label(question.text());
         text.getStyleClass().add("question-text");
         text.setWrapText(true);
         var buttons = new ArrayList<Node>();
-        for (int i = 0; i < asked.answers().size(); i++) {
-            buttons.add(button(asked.answers().get(i), i));
+        for (int i = 0; i < question.answers().size(); i++) {
+            buttons.add(button(question.answers().get(i), i));
         }
         var cancel = new Button("Cancel");
         cancel.setId("answer-cancel");
@@ -90,13 +90,13 @@ public final class QuestionsView extends StackPane {
         return card;
     }
 
-    private Button button(Answer answer, int place) {
-        var button = new Button(answer.words());
-        button.setId("answer-" + (place + 1));
+    private Button button(Answer answer, int index) {
+        var button = new Button(answer.label());
+        button.setId("answer-" + (index + 1));
         button.setMinWidth(USE_PREF_SIZE);
-        if (answer.harmful()) {
+        if (answer.destructive()) {
             button.getStyleClass().add(Styles.DANGER);
-        } else if (place == 0) {
+        } else if (index == 0) {
             button.getStyleClass().add(Styles.ACCENT);
         }
         button.setOnAction(_ -> model.answer(answer));

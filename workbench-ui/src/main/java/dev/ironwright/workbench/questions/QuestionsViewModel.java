@@ -22,21 +22,21 @@ public final class QuestionsViewModel {
 
     /// A dialog button and its action.
     ///
-    /// @param harmful whether the action discards data
-    public record Answer(String words, boolean harmful, Runnable action) {
+    /// @param destructive whether the action discards data
+    public record Answer(String label, boolean destructive, Runnable action) {
 
-        public static Answer safe(String words, Runnable action) {
-            return new Answer(words, false, action);
+        public static Answer safe(String label, Runnable action) {
+            return new Answer(label, false, action);
         }
 
-        public static Answer harmful(String words, Runnable action) {
-            return new Answer(words, true, action);
+        public static Answer destructive(String label, Runnable action) {
+            return new Answer(label, true, action);
         }
     }
 
     private final ReadOnlyObjectWrapper<Optional<Question>> question =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final Queue<Question> waiting = new ArrayDeque<>();
+    private final Queue<Question> pending = new ArrayDeque<>();
 
     /// The question that waits for its answer.
     public ReadOnlyObjectProperty<Optional<Question>> questionProperty() {
@@ -44,30 +44,30 @@ public final class QuestionsViewModel {
     }
 
     /// Asks, once everything that was asked before is answered.
-    public void ask(Question asked) {
+    public void ask(Question newQuestion) {
         if (question.get().isEmpty()) {
-            question.set(Optional.of(asked));
-        } else if (!question.get().get().title().equals(asked.title())) {
-            waiting.add(asked);
+            question.set(Optional.of(newQuestion));
+        } else if (!question.get().get().title().equals(newQuestion.title())) {
+            pending.add(newQuestion);
         }
     }
 
     /// Does what the answer says.
-    public void answer(Answer given) {
+    public void answer(Answer chosen) {
         question.set(Optional.empty());
-        given.action().run();
-        next();
+        chosen.action().run();
+        showNext();
     }
 
     /// Does nothing of what was asked.
     public void cancel() {
         question.set(Optional.empty());
-        next();
+        showNext();
     }
 
-    private void next() {
+    private void showNext() {
         if (question.get().isEmpty()) {
-            question.set(Optional.ofNullable(waiting.poll()));
+            question.set(Optional.ofNullable(pending.poll()));
         }
     }
 }

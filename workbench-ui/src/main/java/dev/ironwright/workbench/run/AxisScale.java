@@ -10,8 +10,8 @@ final class AxisScale {
     private static final double[] QUARTERS = {1, 1.5, 2, 2.5, 3, 4, 5, 6, 8};
 
     /// The least round number that is at least this, and has round quarters that are whole.
-    static double nice(double most) {
-        double quarter = Math.max(1, most / 4);
+    static double roundedMaximum(double maximum) {
+        double quarter = Math.max(1, maximum / 4);
         double power = Math.pow(10, Math.floor(Math.log10(quarter)));
         for (double factor : QUARTERS) {
             double round = factor * power;

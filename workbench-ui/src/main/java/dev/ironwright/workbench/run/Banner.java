@@ -14,12 +14,12 @@ import java.util.ArrayList;
 /// @param evidence values or a source location, shown in a monospaced font
 /// @param warnings the warnings of a check, one per line
 public record Banner(
-        Severity mood, String headline, String detail, String evidence, String warnings) {
+        Severity severity, String headline, String detail, String evidence, String warnings) {
 
-    private static final int LINE = 110;
+    private static final int LINE_LENGTH = 110;
 
-    public Banner(Severity mood, String headline, String detail, String evidence) {
-        this(mood, headline, detail, evidence, "");
+    public Banner(Severity severity, String headline, String detail, String evidence) {
+        this(severity, headline, detail, evidence, "");
     }
 
     /// Renders the summary of a check of the named model.
@@ -28,7 +28,7 @@ public record Banner(
         var evidence = new ArrayList<String>();
         for (var block : summary.body()) {
             if (block instanceof Block.Code code) {
-                evidence.add(shortened(code.text()));
+                evidence.add(abbreviate(code.text()));
             } else if (block instanceof Block.Text text && !text.text().isEmpty()) {
                 detail.add(text.text());
             }
@@ -37,16 +37,18 @@ public record Banner(
         var oneLine = String.join("   ", evidence);
         return new Banner(
                 verdict.mood(),
-                model + " · " + shortened(verdict.toString()),
+                model + " · " + abbreviate(verdict.toString()),
                 String.join(" ", detail),
-                oneLine.length() <= LINE ? oneLine : String.join("\n", evidence),
+                oneLine.length() <= LINE_LENGTH ? oneLine : String.join("\n", evidence),
                 summary.warnings().stream().map(Sentence::toString).collect(joining("\n")));
     }
 
     /// Omits the middle of a very long text, which is usually a large value.
-    private static String shortened(String text) {
-        return text.length() <= 3 * LINE
+    private static String abbreviate(String text) {
+        return text.length() <= 3 * LINE_LENGTH
                 ? text
-                : text.substring(0, 2 * LINE) + "…" + text.substring(text.length() - LINE / 2);
+                : text.substring(0, 2 * LINE_LENGTH)
+                        + "…"
+                        + text.substring(text.length() - LINE_LENGTH / 2);
     }
 }

@@ -32,21 +32,21 @@ public final class BannerView extends HBox {
     private final Label evidence = label("banner-evidence");
     private final Label warnings = label("banner-detail");
     private final ScrollPane warningsPane = new ScrollPane(warnings);
-    private final StackPane sign = new StackPane();
-    private Severity mood = Severity.NEUTRAL;
+    private final StackPane iconHolder = new StackPane();
+    private Severity severity = Severity.NEUTRAL;
 
     /// Kept, because what it watches holds it only weakly.
     @SuppressWarnings({"unused", "FieldCanBeLocal"})
     private final BannerViewModel model;
 
-    /// @param offers buttons at the right end
-    public BannerView(BannerViewModel model, Node... offers) {
+    /// @param buttons buttons at the right end
+    public BannerView(BannerViewModel model, Node... buttons) {
         this.model = model;
         getStyleClass().add("banner");
         setAlignment(Pos.CENTER_LEFT);
         setMinHeight(USE_PREF_SIZE);
-        sign.setMinWidth(24);
-        sign.setAlignment(Pos.CENTER);
+        iconHolder.setMinWidth(24);
+        iconHolder.setAlignment(Pos.CENTER);
         warnings.setId("banner-warnings");
         warningsPane.setFitToWidth(true);
         warningsPane.setMinHeight(USE_PREF_SIZE);
@@ -56,10 +56,10 @@ public final class BannerView extends HBox {
         var texts = new VBox(2, headline, detail, evidence, warningsPane);
         texts.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(texts, Priority.ALWAYS);
-        getChildren().addAll(sign, texts);
-        getChildren().addAll(offers);
-        sign.getChildren().setAll(icon(mood));
-        model.words().subscribe(this::show);
+        getChildren().addAll(iconHolder, texts);
+        getChildren().addAll(buttons);
+        iconHolder.getChildren().setAll(icon(severity));
+        model.banner().subscribe(this::show);
     }
 
     private static Label label(String styleClass) {
@@ -72,36 +72,36 @@ public final class BannerView extends HBox {
 
     private void show(Banner summary) {
         headline.setText(summary.headline());
-        put(detail, summary.detail());
+        setOptionalText(detail, summary.detail());
         warnings.setText(summary.warnings());
         Panes.show(warningsPane, !summary.warnings().isEmpty());
-        put(evidence, summary.evidence());
+        setOptionalText(evidence, summary.evidence());
         evidence.setTooltip(Buttons.tooltip(summary.evidence()));
         getStyleClass()
                 .removeAll(Arrays.stream(Severity.values()).map(BannerView::styleClass).toList());
-        getStyleClass().add(styleClass(summary.mood()));
-        if (summary.mood() != mood) {
-            mood = summary.mood();
-            sign.getChildren().setAll(icon(mood));
+        getStyleClass().add(styleClass(summary.severity()));
+        if (summary.severity() != severity) {
+            severity = summary.severity();
+            iconHolder.getChildren().setAll(icon(severity));
         }
     }
 
-    private static void put(Label label, String text) {
+    private static void setOptionalText(Label label, String text) {
         label.setText(text);
         Panes.show(label, !text.isEmpty());
     }
 
-    private static String styleClass(Severity mood) {
-        return "banner-" + mood.name().toLowerCase(Locale.ROOT);
+    private static String styleClass(Severity severity) {
+        return "banner-" + severity.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Node icon(Severity mood) {
-        return switch (mood) {
+    private static Node icon(Severity severity) {
+        return switch (severity) {
             case NEUTRAL -> Icons.of(Feather.INFO);
             case WORKING -> {
-                var turning = new ProgressIndicator();
-                turning.setMaxSize(20, 20);
-                yield turning;
+                var spinner = new ProgressIndicator();
+                spinner.setMaxSize(20, 20);
+                yield spinner;
             }
             case WAITING -> Icons.of(Feather.PAUSE_CIRCLE);
             case GOOD -> Icons.of(Feather.CHECK_CIRCLE);

@@ -14,50 +14,57 @@ import java.util.Optional;
 /// Computes the status banner: search progress, the verdict, or a hint on what to do next.
 public final class BannerViewModel {
 
-    private final ObjectBinding<Banner> words;
+    private final ObjectBinding<Banner> banner;
 
-    /// @param opened the name of what is open; empty when nothing is
-    /// @param hindrance why Run can do nothing now
-    /// @param instead what is to be said in place of how the run stands
+    /// @param modelName the name of what is open; empty when nothing is
+    /// @param disabledReason why Run can do nothing now
+    /// @param pageBanner what is to be said in place of how the run stands
     public BannerViewModel(
             RunViewModel run,
-            ObservableValue<String> opened,
-            ObservableValue<String> hindrance,
-            ObservableValue<Optional<Banner>> instead) {
-        words =
+            ObservableValue<String> modelName,
+            ObservableValue<String> disabledReason,
+            ObservableValue<Optional<Banner>> pageBanner) {
+        banner =
                 Bindings.createObjectBinding(
-                        () -> instead.getValue().orElseGet(() -> ofRun(run, opened, hindrance)),
+                        () ->
+                                pageBanner
+                                        .getValue()
+                                        .orElseGet(() -> ofRun(run, modelName, disabledReason)),
                         run.stateProperty(),
                         run.outdatedProperty(),
-                        opened,
-                        hindrance,
-                        instead);
+                        modelName,
+                        disabledReason,
+                        pageBanner);
     }
 
     private static Banner ofRun(
-            RunViewModel run, ObservableValue<String> opened, ObservableValue<String> hindrance) {
-        var summary = say(run, opened, hindrance);
-        return run.outdatedProperty().get() ? outdated(summary) : summary;
+            RunViewModel run,
+            ObservableValue<String> modelName,
+            ObservableValue<String> disabledReason) {
+        var summary = describeRun(run, modelName, disabledReason);
+        return run.outdatedProperty().get() ? markOutdated(summary) : summary;
     }
 
-    public ObjectBinding<Banner> words() {
-        return words;
+    public ObjectBinding<Banner> banner() {
+        return banner;
     }
 
-    private static Banner say(
-            RunViewModel run, ObservableValue<String> opened, ObservableValue<String> hindrance) {
+    private static Banner describeRun(
+            RunViewModel run,
+            ObservableValue<String> modelName,
+            ObservableValue<String> disabledReason) {
         return switch (run.stateProperty().get()) {
-            case RunState.Idle _ -> idle(opened.getValue(), hindrance.getValue());
-            case RunState.Running running -> running(running);
+            case RunState.Idle _ -> idleBanner(modelName.getValue(), disabledReason.getValue());
+            case RunState.Running running -> runningBanner(running);
             case RunState.Finished(var subject, _, _) ->
                     Banner.of(
                             subject.name(),
-                            subject.document(run.foundProperty().get().orElseThrow()).summary());
-            case RunState.Crashed(var subject, CheckpointException why) ->
+                            subject.document(run.resultProperty().get().orElseThrow()).summary());
+            case RunState.Crashed(var subject, CheckpointException cause) ->
                     new Banner(
                             Severity.BAD,
                             subject.name() + ": cannot save or resume the checkpoint",
-                            String.valueOf(why.getMessage()),
+                            String.valueOf(cause.getMessage()),
                             "");
             case RunState.Crashed(var subject, var thrown) ->
                     new Banner(
@@ -69,28 +76,28 @@ public final class BannerViewModel {
         };
     }
 
-    private static Banner idle(String opened, String hindrance) {
-        if (opened.isEmpty()) {
+    private static Banner idleBanner(String modelName, String disabledReason) {
+        if (modelName.isEmpty()) {
             return new Banner(
                     Severity.NEUTRAL,
                     "Pick a protocol in the library to begin",
                     "Or open a .java file of your own with Ctrl+O.",
                     "");
         }
-        return hindrance.isEmpty()
+        return disabledReason.isEmpty()
                 ? new Banner(
                         Severity.NEUTRAL,
-                        opened + " is ready",
+                        modelName + " is ready",
                         "Press F5 to check every reachable state within the bounds.",
                         "")
-                : new Banner(Severity.NEUTRAL, opened + " cannot run yet", hindrance, "");
+                : new Banner(Severity.NEUTRAL, modelName + " cannot run yet", disabledReason, "");
     }
 
-    private static Banner running(RunState.Running running) {
+    private static Banner runningBanner(RunState.Running running) {
         var name = running.subject().name();
-        var doing =
-                switch (running.pace()) {
-                    case GOING -> "Exploring " + name + from(running.subject());
+        var headline =
+                switch (running.phase()) {
+                    case ACTIVE -> "Exploring " + name + startSuffix(running.subject());
                     case PAUSED -> name + " is paused";
                     case STOPPING -> "Stopping " + name;
                 };
@@ -98,15 +105,16 @@ public final class BannerViewModel {
                 running.latest()
                         .map(snapshot -> SearchStatistics.line(snapshot.census()))
                         .orElse("Preparing the initial states.");
-        var mood = running.pace() == RunState.Pace.PAUSED ? Severity.WAITING : Severity.WORKING;
-        return new Banner(mood, doing, detail, "");
+        var severity =
+                running.phase() == RunState.Phase.PAUSED ? Severity.WAITING : Severity.WORKING;
+        return new Banner(severity, headline, detail, "");
     }
 
-    private static String from(Subject subject) {
-        return subject.after().map(it -> " after " + Words.steps(it)).orElse("");
+    private static String startSuffix(Subject subject) {
+        return subject.prefix().map(it -> " after " + Words.steps(it)).orElse("");
     }
 
-    private static Banner outdated(Banner summary) {
+    private static Banner markOutdated(Banner summary) {
         return new Banner(
                 Severity.NEUTRAL,
                 "Before your last changes: " + summary.headline(),

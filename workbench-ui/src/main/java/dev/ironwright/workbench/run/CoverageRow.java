@@ -14,11 +14,16 @@ import java.util.stream.Collectors;
 /// The coverage statistics of one action or claim.
 ///
 /// @param enabled how often the action was enabled, or the claim was evaluated
-/// @param fresh how often the action led to a new state; empty for a claim
+/// @param newStates how often the action led to a new state; empty for a claim
 /// @param reasons why the action was disabled, most frequent reason first
-/// @param idle whether the action was never enabled, or the claim never evaluated
+/// @param neverUsed whether the action was never enabled, or the claim never evaluated
 public record CoverageRow(
-        String kind, String name, String enabled, String fresh, String reasons, boolean idle) {
+        String kind,
+        String name,
+        String enabled,
+        String newStates,
+        String reasons,
+        boolean neverUsed) {
 
     /// The lines of a report: actions, then claims.
     static List<CoverageRow> of(Report report) {
@@ -47,14 +52,14 @@ public record CoverageRow(
     }
 
     private static CoverageRow row(ClaimKind kind, ClaimCoverage claim) {
-        var mute = claim.tuples() == 0 && kind.mustBeAsked();
+        var neverEvaluated = claim.tuples() == 0 && kind.mustBeAsked();
         return new CoverageRow(
                 kind.word(),
                 claim.claim(),
                 Words.count(claim.tuples()),
                 "",
-                mute ? "never evaluated: no matching arguments" : "",
-                mute);
+                neverEvaluated ? "never evaluated: no matching arguments" : "",
+                neverEvaluated);
     }
 
     private static String reasons(Map<String, Long> skipped) {

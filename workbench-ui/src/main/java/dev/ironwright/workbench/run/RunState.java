@@ -12,7 +12,7 @@ public sealed interface RunState {
     record Idle() implements RunState {}
 
     /// The search is in progress; `latest` is its most recent progress report, if any.
-    record Running(Subject subject, Pace pace, Optional<Progress.Snapshot> latest)
+    record Running(Subject subject, Phase phase, Optional<Progress.Snapshot> latest)
             implements RunState {}
 
     /// The search ended with a verdict; `latest` is its last progress report, if any.
@@ -23,8 +23,8 @@ public sealed interface RunState {
     record Crashed(Subject subject, Throwable thrown) implements RunState {}
 
     /// Whether an active search is running, paused or stopping.
-    enum Pace {
-        GOING,
+    enum Phase {
+        ACTIVE,
         PAUSED,
         STOPPING
     }

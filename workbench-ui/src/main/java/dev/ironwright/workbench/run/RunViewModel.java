@@ -2,7 +2,7 @@ package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.workbench.run.RunState.Pace;
+import dev.ironwright.workbench.run.RunState.Phase;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
@@ -23,16 +23,16 @@ public final class RunViewModel {
     private final BackgroundJob<Progress.Snapshot> job;
     private final ReadOnlyObjectWrapper<RunState> state =
             new ReadOnlyObjectWrapper<>(new RunState.Idle());
-    private final ReadOnlyObjectWrapper<Optional<LivenessReport>> found =
+    private final ReadOnlyObjectWrapper<Optional<LivenessReport>> result =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanBinding running =
             Bindings.createBooleanBinding(() -> state.get().running(), state);
     private final BooleanBinding paused =
-            Bindings.createBooleanBinding(() -> pace(state.get()) == Pace.PAUSED, state);
+            Bindings.createBooleanBinding(() -> phase(state.get()) == Phase.PAUSED, state);
     private final ReadOnlyBooleanWrapper outdated = new ReadOnlyBooleanWrapper();
     private final SearchHistory history = new SearchHistory();
-    private boolean edited;
-    private boolean changed;
+    private boolean sourceEdited;
+    private boolean optionsChanged;
 
     public RunViewModel(Services.Check check, Threads threads) {
         this.check = check;
@@ -44,8 +44,8 @@ public final class RunViewModel {
     }
 
     /// What the last search that ended said of each claim; set before the state says so.
-    public ReadOnlyObjectProperty<Optional<LivenessReport>> foundProperty() {
-        return found.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<LivenessReport>> resultProperty() {
+        return result.getReadOnlyProperty();
     }
 
     /// True while the search goes on, paused or not.
@@ -74,33 +74,33 @@ public final class RunViewModel {
             return;
         }
         history.clear();
-        renew();
-        state.set(new RunState.Running(subject, Pace.GOING, Optional.empty()));
+        resetOutdated();
+        state.set(new RunState.Running(subject, Phase.ACTIVE, Optional.empty()));
         job.start(
-                (control, news) ->
-                        check.check(subject.request(), control, BackgroundJob.snapshots(news)),
+                (control, progress) ->
+                        check.check(subject.request(), control, BackgroundJob.snapshots(progress)),
                 this::show,
-                answer -> {
-                    history.end(answer.report().census());
-                    found.set(Optional.of(answer));
-                    state.set(new RunState.Finished(subject, answer.report(), latest()));
+                report -> {
+                    history.addFinal(report.report().census());
+                    result.set(Optional.of(report));
+                    state.set(new RunState.Finished(subject, report.report(), latestProgress()));
                 },
                 thrown -> state.set(new RunState.Crashed(subject, thrown)));
     }
 
     /// Pauses a search that goes on, and resumes one that is paused.
     public void togglePause() {
-        if (!(state.get() instanceof RunState.Running(var subject, var pace, var latest))) {
+        if (!(state.get() instanceof RunState.Running(var subject, var phase, var latest))) {
             return;
         }
-        switch (pace) {
-            case GOING -> {
+        switch (phase) {
+            case ACTIVE -> {
                 job.control().pause();
-                state.set(new RunState.Running(subject, Pace.PAUSED, latest));
+                state.set(new RunState.Running(subject, Phase.PAUSED, latest));
             }
             case PAUSED -> {
                 job.control().resume();
-                state.set(new RunState.Running(subject, Pace.GOING, latest));
+                state.set(new RunState.Running(subject, Phase.ACTIVE, latest));
             }
             case STOPPING -> {}
         }
@@ -110,61 +110,61 @@ public final class RunViewModel {
     public void stop() {
         if (state.get() instanceof RunState.Running(var subject, _, var latest)) {
             job.control().stop();
-            state.set(new RunState.Running(subject, Pace.STOPPING, latest));
+            state.set(new RunState.Running(subject, Phase.STOPPING, latest));
         }
     }
 
     /// Forgets the last result, because another model is open. A search that goes on stays.
-    public void forget() {
+    public void clearResult() {
         if (!state.get().running()) {
-            renew();
+            resetOutdated();
             history.clear();
             state.set(new RunState.Idle());
         }
     }
 
     /// Notes that the text no longer is what was explored.
-    public void outdate() {
-        edited = true;
-        judge();
+    public void markOutdated() {
+        sourceEdited = true;
+        updateOutdated();
     }
 
     /// Notes which command would do the same as Run now: bounds and options may differ from those
     /// of the result.
-    public void wouldRun(String spec, String command) {
-        changed =
+    public void commandChanged(String spec, String command) {
+        optionsChanged =
                 state.get()
                         .subjectOfRun()
                         .filter(subject -> subject.spec().equals(spec))
                         .filter(subject -> !subject.command().equals(command))
                         .isPresent();
-        judge();
+        updateOutdated();
     }
 
-    private void renew() {
-        edited = false;
-        changed = false;
+    private void resetOutdated() {
+        sourceEdited = false;
+        optionsChanged = false;
         outdated.set(false);
     }
 
-    private void judge() {
-        outdated.set((edited || changed) && !(state.get() instanceof RunState.Idle));
+    private void updateOutdated() {
+        outdated.set((sourceEdited || optionsChanged) && !(state.get() instanceof RunState.Idle));
     }
 
-    private Optional<Progress.Snapshot> latest() {
+    private Optional<Progress.Snapshot> latestProgress() {
         return state.get() instanceof RunState.Running(_, _, var snapshot)
                 ? snapshot
                 : Optional.empty();
     }
 
-    private static Pace pace(RunState state) {
-        return state instanceof RunState.Running(_, var pace, _) ? pace : Pace.GOING;
+    private static Phase phase(RunState state) {
+        return state instanceof RunState.Running(_, var phase, _) ? phase : Phase.ACTIVE;
     }
 
     private void show(Progress.Snapshot snapshot) {
-        if (state.get() instanceof RunState.Running(var subject, var pace, _)) {
+        if (state.get() instanceof RunState.Running(var subject, var phase, _)) {
             history.add(snapshot.census());
-            state.set(new RunState.Running(subject, pace, Optional.of(snapshot)));
+            state.set(new RunState.Running(subject, phase, Optional.of(snapshot)));
         }
     }
 }

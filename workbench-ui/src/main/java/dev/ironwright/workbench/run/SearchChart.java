@@ -21,10 +21,10 @@ import java.util.function.ToDoubleFunction;
 /// right.
 final class SearchChart extends Region {
 
-    private static final double LEFT = 64;
-    private static final double RIGHT = 48;
-    private static final double TOP = 40;
-    private static final double BOTTOM = 30;
+    private static final double LEFT_MARGIN = 64;
+    private static final double RIGHT_MARGIN = 48;
+    private static final double TOP_MARGIN = 40;
+    private static final double BOTTOM_MARGIN = 30;
 
     private final SharpCanvas canvas = new SharpCanvas();
     private final ObservableValue<Palette> palette;
@@ -44,69 +44,69 @@ final class SearchChart extends Region {
 
     @Override
     protected void layoutChildren() {
-        canvas.fill(getWidth(), getHeight());
+        canvas.setLogicalSize(getWidth(), getHeight());
         paint();
     }
 
     private void paint() {
         var colours = palette.getValue();
-        var g = canvas.brush();
+        var g = canvas.graphics();
         g.setFill(colours.surface());
-        g.fillRect(0, 0, canvas.across(), canvas.down());
+        g.fillRect(0, 0, canvas.logicalWidth(), canvas.logicalHeight());
         if (points.isEmpty() || plotWidth() < 80 || plotHeight() < 40) {
             return;
         }
         double time = Math.max(0.05, points.getLast().seconds());
-        double states = AxisScale.nice(most(Point::distinct, Point::queued));
-        double depth = AxisScale.nice(most(Point::depth, Point::depth));
-        grid(g, colours, time, states, depth);
-        area(g, colours.lane(0), Point::distinct, time, states);
+        double states = AxisScale.roundedMaximum(maximum(Point::distinct, Point::queued));
+        double depth = AxisScale.roundedMaximum(maximum(Point::depth, Point::depth));
+        drawGrid(g, colours, time, states, depth);
+        drawArea(g, colours.lane(0), Point::distinct, time, states);
         if (points.getLast().explicit()) {
-            area(g, colours.lane(3), Point::queued, time, states);
-            line(g, colours.lane(2), Point::depth, time, depth, 1.4);
+            drawArea(g, colours.lane(3), Point::queued, time, states);
+            drawLine(g, colours.lane(2), Point::depth, time, depth, 1.4);
         }
-        legend(g, colours);
+        drawLegend(g, colours);
     }
 
-    private double most(ToDoubleFunction<Point> one, ToDoubleFunction<Point> other) {
+    private double maximum(ToDoubleFunction<Point> first, ToDoubleFunction<Point> second) {
         return points.stream()
-                .mapToDouble(p -> Math.max(one.applyAsDouble(p), other.applyAsDouble(p)))
+                .mapToDouble(p -> Math.max(first.applyAsDouble(p), second.applyAsDouble(p)))
                 .max()
                 .orElse(1);
     }
 
     private double plotWidth() {
-        return canvas.across() - LEFT - RIGHT;
+        return canvas.logicalWidth() - LEFT_MARGIN - RIGHT_MARGIN;
     }
 
     private double plotHeight() {
-        return canvas.down() - TOP - BOTTOM;
+        return canvas.logicalHeight() - TOP_MARGIN - BOTTOM_MARGIN;
     }
 
-    private double x(double seconds, double most) {
-        return LEFT + plotWidth() * seconds / most;
+    private double x(double seconds, double maximum) {
+        return LEFT_MARGIN + plotWidth() * seconds / maximum;
     }
 
-    private double y(double value, double most) {
-        return TOP + plotHeight() * (1 - value / most);
+    private double y(double value, double maximum) {
+        return TOP_MARGIN + plotHeight() * (1 - value / maximum);
     }
 
-    private void grid(
+    private void drawGrid(
             GraphicsContext g, Palette colours, double time, double states, double depth) {
         g.setFont(Fonts.text(11));
         g.setTextBaseline(VPos.CENTER);
         g.setLineWidth(1);
         for (int i = 0; i <= 4; i++) {
             double y = Math.round(y(i, 4)) + 0.5;
-            g.setStroke(colours.over(colours.line(), i == 0 ? 1 : 0.6));
-            g.strokeLine(LEFT, y, LEFT + plotWidth(), y);
+            g.setStroke(colours.blend(colours.line(), i == 0 ? 1 : 0.6));
+            g.strokeLine(LEFT_MARGIN, y, LEFT_MARGIN + plotWidth(), y);
             g.setTextAlign(TextAlignment.RIGHT);
             g.setFill(colours.muted());
-            g.fillText(AxisScale.label(states * i / 4), LEFT - 8, y);
+            g.fillText(AxisScale.label(states * i / 4), LEFT_MARGIN - 8, y);
             if (points.getLast().explicit()) {
                 g.setTextAlign(TextAlignment.LEFT);
                 g.setFill(colours.lane(2));
-                g.fillText(AxisScale.label(depth * i / 4), LEFT + plotWidth() + 8, y);
+                g.fillText(AxisScale.label(depth * i / 4), LEFT_MARGIN + plotWidth() + 8, y);
             }
         }
         g.setFill(colours.muted());
@@ -115,59 +115,64 @@ final class SearchChart extends Region {
             g.fillText(
                     String.format(Locale.ROOT, time < 4 ? "%.2f s" : "%.1f s", time * i / 4),
                     x(i, 4),
-                    canvas.down() - BOTTOM / 2);
+                    canvas.logicalHeight() - BOTTOM_MARGIN / 2);
         }
     }
 
-    private void area(
+    private void drawArea(
             GraphicsContext g,
             Color colour,
             ToDoubleFunction<Point> value,
             double time,
-            double most) {
+            double maximum) {
         g.beginPath();
-        g.moveTo(x(0, time), y(0, most));
-        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), most)));
-        g.lineTo(x(points.getLast().seconds(), time), y(0, most));
+        g.moveTo(x(0, time), y(0, maximum));
+        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
+        g.lineTo(x(points.getLast().seconds(), time), y(0, maximum));
         g.closePath();
         g.setFill(colour.deriveColor(0, 1, 1, 0.14));
         g.fill();
-        line(g, colour, value, time, most, 2);
+        drawLine(g, colour, value, time, maximum, 2);
     }
 
-    private void line(
+    private void drawLine(
             GraphicsContext g,
             Color colour,
             ToDoubleFunction<Point> value,
             double time,
-            double most,
+            double maximum,
             double width) {
         g.setStroke(colour);
         g.setLineWidth(width);
         g.beginPath();
-        g.moveTo(x(0, time), y(0, most));
-        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), most)));
+        g.moveTo(x(0, time), y(0, maximum));
+        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
         g.stroke();
     }
 
-    private void legend(GraphicsContext g, Palette colours) {
+    private void drawLegend(GraphicsContext g, Palette colours) {
         var last = points.getLast();
-        double x = LEFT;
-        x = entry(g, colours, x, colours.lane(0), "Distinct " + Words.count(last.distinct()));
+        double x = LEFT_MARGIN;
+        x =
+                drawLegendEntry(
+                        g, colours, x, colours.lane(0), "Distinct " + Words.count(last.distinct()));
         if (last.explicit()) {
-            x = entry(g, colours, x, colours.lane(3), "Queue " + Words.count(last.queued()));
-            entry(g, colours, x, colours.lane(2), "Depth " + last.depth() + " (right scale)");
+            x =
+                    drawLegendEntry(
+                            g, colours, x, colours.lane(3), "Queue " + Words.count(last.queued()));
+            drawLegendEntry(
+                    g, colours, x, colours.lane(2), "Depth " + last.depth() + " (right scale)");
         }
     }
 
-    private static double entry(
+    private static double drawLegendEntry(
             GraphicsContext g, Palette colours, double x, Color colour, String text) {
         g.setFill(colour);
-        g.fillRoundRect(x, TOP / 2 - 5, 10, 10, 4, 4);
+        g.fillRoundRect(x, TOP_MARGIN / 2 - 5, 10, 10, 4, 4);
         g.setFill(colours.text());
         g.setTextAlign(TextAlignment.LEFT);
         g.setFont(Fonts.text(12));
-        g.fillText(text, x + 16, TOP / 2);
+        g.fillText(text, x + 16, TOP_MARGIN / 2);
         return x + 16 + 7.2 * text.length() + 24;
     }
 }

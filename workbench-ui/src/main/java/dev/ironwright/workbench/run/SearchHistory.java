@@ -23,7 +23,7 @@ public final class SearchHistory {
         }
     }
 
-    private static final int MOST = 600;
+    private static final int MAX_POINTS = 600;
 
     private final List<Point> points = new ArrayList<>();
     private double spacing;
@@ -34,13 +34,13 @@ public final class SearchHistory {
         if (points.isEmpty() || point.seconds() - points.getLast().seconds() >= spacing) {
             points.add(point);
         }
-        if (points.size() > MOST) {
-            thin();
+        if (points.size() > MAX_POINTS) {
+            dropEverySecondPoint();
         }
     }
 
     /// Adds the final sample unconditionally.
-    void end(Census census) {
+    void addFinal(Census census) {
         points.add(Point.of(census));
     }
 
@@ -53,10 +53,10 @@ public final class SearchHistory {
         return List.copyOf(points);
     }
 
-    private void thin() {
+    private void dropEverySecondPoint() {
         for (int i = points.size() - 2; i > 0; i -= 2) {
             points.remove(i);
         }
-        spacing = 2 * points.getLast().seconds() / MOST;
+        spacing = 2 * points.getLast().seconds() / MAX_POINTS;
     }
 }

@@ -4,7 +4,7 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyField;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.run.StatisticTiles.Figure;
+import dev.ironwright.workbench.run.StatisticTiles.Statistic;
 import dev.ironwright.workbench.theme.Palette;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -32,21 +32,21 @@ public final class SearchView extends VBox {
     private final SplitPane body = new SplitPane();
     private boolean collapsed;
 
-    /// @param others what else is told of the protocol, in tabs beside the coverage
-    public SearchView(RunViewModel model, ObservableValue<Palette> palette, Tab... others) {
+    /// @param extraTabs what else is told of the protocol, in tabs beside the coverage
+    public SearchView(RunViewModel model, ObservableValue<Palette> palette, Tab... extraTabs) {
         getStyleClass().add("search");
         var chart = new SearchChart(palette);
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.ACTIVITY,
                         "No search yet",
                         "Press F5 to run a search. This chart plots its state count,"
                                 + " queue size and depth.");
-        var top = new StackPane(chart, none);
+        var top = new StackPane(chart, placeholder);
         top.setMinHeight(0);
-        body.getItems().addAll(top, tabs(model, others));
+        body.getItems().addAll(top, tabs(model, extraTabs));
         body.setOrientation(Orientation.VERTICAL);
-        Panes.startPositions(body, 0.5);
+        Panes.setInitialDividers(body, 0.5);
         VBox.setVgrow(body, Priority.ALWAYS);
         var command = new ReadOnlyStringWrapper("");
         getChildren().addAll(tiles(), commandLine(command), body);
@@ -54,11 +54,11 @@ public final class SearchView extends VBox {
                 .subscribe(state -> {
                     show(StatisticTiles.of(state));
                     chart.show(model.history().points());
-                    Panes.show(none, state instanceof RunState.Idle);
+                    Panes.show(placeholder, state instanceof RunState.Idle);
                     command.set(state.subjectOfRun().map(Subject::command).orElse(""));
                     if (collapsed && state.running()) {
                         collapsed = false;
-                        Panes.startPositions(body, 0.5);
+                        Panes.setInitialDividers(body, 0.5);
                     }
                 });
     }
@@ -66,7 +66,7 @@ public final class SearchView extends VBox {
     /// Gives the chart's space to the tabs, until the user drags the divider or runs a search.
     public void collapseChart() {
         collapsed = true;
-        Panes.startPositions(body, 0);
+        Panes.setInitialDividers(body, 0);
     }
 
     /// Takes the focus: else the command line would have it, selected, as the first field there is.
@@ -74,9 +74,9 @@ public final class SearchView extends VBox {
         requestFocus();
     }
 
-    private static TabPane tabs(RunViewModel model, Tab... others) {
+    private static TabPane tabs(RunViewModel model, Tab... extraTabs) {
         var tabs = new TabPane(new Tab("Coverage", new CoverageView(model)));
-        tabs.getTabs().addAll(others);
+        tabs.getTabs().addAll(extraTabs);
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "search-tabs");
         return tabs;
@@ -97,10 +97,10 @@ public final class SearchView extends VBox {
     private HBox tiles() {
         var tiles = new HBox();
         tiles.getStyleClass().add("tiles");
-        for (var figure : StatisticTiles.of(new RunState.Idle())) {
-            var name = new Label(figure.name());
+        for (var statistic : StatisticTiles.of(new RunState.Idle())) {
+            var name = new Label(statistic.name());
             name.getStyleClass().add("tile-name");
-            var value = new Label(figure.value());
+            var value = new Label(statistic.value());
             value.getStyleClass().add("tile-value");
             value.setMinWidth(USE_PREF_SIZE);
             values.add(value);
@@ -108,16 +108,16 @@ public final class SearchView extends VBox {
             tile.getStyleClass().add("tile");
             tile.setPrefWidth(0);
             HBox.setHgrow(tile, Priority.ALWAYS);
-            name.setTooltip(Buttons.tooltip(figure.meaning()));
-            value.setTooltip(Buttons.tooltip(figure.meaning()));
+            name.setTooltip(Buttons.tooltip(statistic.tooltip()));
+            value.setTooltip(Buttons.tooltip(statistic.tooltip()));
             tiles.getChildren().add(tile);
         }
         return tiles;
     }
 
-    private void show(List<Figure> figures) {
-        for (int i = 0; i < figures.size(); i++) {
-            values.get(i).setText(figures.get(i).value());
+    private void show(List<Statistic> statistics) {
+        for (int i = 0; i < statistics.size(); i++) {
+            values.get(i).setText(statistics.get(i).value());
         }
     }
 }

@@ -11,54 +11,55 @@ import java.util.Optional;
 public final class StatisticTiles {
 
     /// A formatted statistic with its label and tooltip.
-    public record Figure(String name, String value, String meaning) {}
+    public record Statistic(String name, String value, String tooltip) {}
 
     private StatisticTiles() {}
 
     /// Returns the statistics, with dashes until the first progress report.
-    public static List<Figure> of(RunState state) {
+    public static List<Statistic> of(RunState state) {
         return switch (state) {
             case RunState.Running(_, _, var latest) ->
-                    figures(
+                    statistics(
                             latest.map(Progress.Snapshot::census),
                             latest.map(Progress.Snapshot::memory));
             case RunState.Finished(_, var report, var latest) ->
-                    figures(Optional.of(report.census()), latest.map(Progress.Snapshot::memory));
-            case RunState.Idle _, RunState.Crashed _ -> figures(Optional.empty(), Optional.empty());
+                    statistics(Optional.of(report.census()), latest.map(Progress.Snapshot::memory));
+            case RunState.Idle _, RunState.Crashed _ ->
+                    statistics(Optional.empty(), Optional.empty());
         };
     }
 
-    private static List<Figure> figures(Optional<Census> census, Optional<Long> memory) {
+    private static List<Statistic> statistics(Optional<Census> census, Optional<Long> memory) {
         var explicit = census.filter(c -> c.symbolic().isEmpty());
         return List.of(
-                new Figure(
+                new Statistic(
                         "Distinct states",
                         census.map(c -> Words.count(c.states())).orElse("–"),
                         "Distinct states found so far, including initial states."),
-                new Figure(
+                new Statistic(
                         "Generated",
                         explicit.map(c -> Words.count(c.generated())).orElse("–"),
                         "Initial states and every enabled step, whether or not it led to a new"
                                 + " state."),
-                new Figure(
+                new Statistic(
                         "Queue",
                         explicit.map(c -> Words.count(c.queued())).orElse("–"),
                         "States that have been found but not yet expanded."),
-                new Figure(
+                new Statistic(
                         "Depth",
                         census.filter(Census::hasDepth)
                                 .map(c -> Words.count(c.depth()))
                                 .orElse("–"),
                         "Search depth. Initial states have depth 1."),
-                new Figure(
+                new Statistic(
                         "Rate",
                         explicit.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
                         "Generated states per second, over the whole run."),
-                new Figure(
+                new Statistic(
                         "Memory",
                         memory.map(Words::memory).orElse("–"),
                         "Heap in use while the search runs."),
-                new Figure(
+                new Statistic(
                         "Time",
                         census.map(c -> Words.duration(c.elapsed())).orElse("–"),
                         "Time elapsed since the search started."));

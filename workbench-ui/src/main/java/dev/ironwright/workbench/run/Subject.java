@@ -18,14 +18,14 @@ import java.util.Optional;
 /// @param spec the model's command-line name
 /// @param model the model as compiled for this search, unaffected by later edits
 /// @param command the equivalent command line, or empty if there is none
-/// @param after the trace to continue, or empty to start from the initial states
+/// @param prefix the trace to continue, or empty to start from the initial states
 public record Subject(
         String spec,
         Loaded model,
         Instance instance,
         Plan plan,
         String command,
-        Optional<Trace> after) {
+        Optional<Trace> prefix) {
 
     /// A run from the initial states.
     public Subject(String spec, Loaded model, Instance instance, Plan plan, String command) {
@@ -33,30 +33,30 @@ public record Subject(
     }
 
     /// The same, explored like this.
-    public Subject with(Plan other) {
-        return new Subject(spec, model, instance, other, command, after);
+    public Subject withPlan(Plan other) {
+        return new Subject(spec, model, instance, other, command, prefix);
     }
 
     /// What can follow an execution, searched for claims about states: what behaviours do is
     /// decided from the initial states alone, and so is what is the same by symmetry.
     ///
-    /// @param how as from the initial states
-    public Subject onward(Trace execution, Plan how) {
-        var whole = instance.model();
-        var asked =
-                whole.claims().stream()
+    /// @param basePlan as from the initial states
+    public Subject continuingFrom(Trace execution, Plan basePlan) {
+        var fullModel = instance.model();
+        var safetyClaims =
+                fullModel.claims().stream()
                         .map(ClaimType::name)
-                        .filter(name -> !ClaimKind.of(whole, name).ofBehaviours())
+                        .filter(name -> !ClaimKind.of(fullModel, name).ofBehaviours())
                         .toList();
-        var within = instance.claiming(asked);
+        var restricted = instance.claiming(safetyClaims);
         var plan =
-                how.withSymmetry(Plan.Symmetry.OFF)
-                        .withStorage(how.storage().withIdentity(Storage.Identity.FINGERPRINT));
-        return new Subject(spec, model, within, plan, "", Optional.of(execution));
+                basePlan.withSymmetry(Plan.Symmetry.OFF)
+                        .withStorage(basePlan.storage().withIdentity(Storage.Identity.FINGERPRINT));
+        return new Subject(spec, model, restricted, plan, "", Optional.of(execution));
     }
 
     /// True when the other explores the same model within the same bounds.
-    public boolean alike(Subject other) {
+    public boolean hasSameInstance(Subject other) {
         return model.equals(other.model)
                 && instance.bounds().equals(other.instance.bounds())
                 && instance.setup().network().equals(other.instance.setup().network());
@@ -69,12 +69,12 @@ public record Subject(
 
     /// Returns the request that checks this subject.
     public ModelCheck request() {
-        return new ModelCheck(instance, plan, after, Optional.empty());
+        return new ModelCheck(instance, plan, prefix, Optional.empty());
     }
 
     /// Returns the report for a result of [#request].
     public CheckDocument document(LivenessReport result) {
-        return new CheckDocument(result, model.sources(), after.isPresent());
+        return new CheckDocument(result, model.sources(), prefix.isPresent());
     }
 
     public String name() {

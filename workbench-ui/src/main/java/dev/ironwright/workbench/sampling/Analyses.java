@@ -34,11 +34,11 @@ import java.util.function.Function;
 /// the background, each with its own view model.
 public final class Analyses {
 
-    private final AnalysisViewModel size;
-    private final AnalysisViewModel walks;
-    private final AnalysisViewModel mutants;
-    private final AnalysisViewModel code;
-    private final AnalysisViewModel steps;
+    private final AnalysisViewModel estimation;
+    private final AnalysisViewModel simulation;
+    private final AnalysisViewModel mutation;
+    private final AnalysisViewModel generation;
+    private final AnalysisViewModel reduction;
     private final Threads threads;
     private final ReadOnlyListWrapper<Trial> trials =
             new ReadOnlyListWrapper<>(FXCollections.observableArrayList());
@@ -47,15 +47,15 @@ public final class Analyses {
 
     public Analyses(Threads threads) {
         this.threads = threads;
-        size = new AnalysisViewModel(threads);
-        walks = new AnalysisViewModel(threads);
-        mutants = new AnalysisViewModel(threads);
-        code = new AnalysisViewModel(threads);
-        steps = new AnalysisViewModel(threads);
+        estimation = new AnalysisViewModel(threads);
+        simulation = new AnalysisViewModel(threads);
+        mutation = new AnalysisViewModel(threads);
+        generation = new AnalysisViewModel(threads);
+        reduction = new AnalysisViewModel(threads);
     }
 
-    public AnalysisViewModel mutants() {
-        return mutants;
+    public AnalysisViewModel mutation() {
+        return mutation;
     }
 
     /// The mutants tested so far by the latest mutation run.
@@ -63,21 +63,21 @@ public final class Analyses {
         return trials.getReadOnlyProperty();
     }
 
-    public AnalysisViewModel code() {
-        return code;
+    public AnalysisViewModel generation() {
+        return generation;
     }
 
     /// The atomic steps of a trace.
-    public AnalysisViewModel steps() {
-        return steps;
+    public AnalysisViewModel reduction() {
+        return reduction;
     }
 
-    public AnalysisViewModel size() {
-        return size;
+    public AnalysisViewModel estimation() {
+        return estimation;
     }
 
-    public AnalysisViewModel walks() {
-        return walks;
+    public AnalysisViewModel simulation() {
+        return simulation;
     }
 
     public WalkFormViewModel form() {
@@ -86,19 +86,19 @@ public final class Analyses {
 
     /// Forgets all, because another model is open.
     public void clear() {
-        size.clear();
-        walks.clear();
-        mutants.clear();
+        estimation.clear();
+        simulation.clear();
+        mutation.clear();
         trials.set(FXCollections.observableArrayList());
-        code.clear();
-        steps.clear();
+        generation.clear();
+        reduction.clear();
     }
 
     /// Tries small mistakes in the model.
     ///
     /// @param command the command line that does the same
     public void mutate(Subject subject, String command) {
-        if (mutants.working().get()) {
+        if (mutation.working().get()) {
             return;
         }
         // Each run has its own list, so that late results of a dropped run are not shown.
@@ -107,10 +107,10 @@ public final class Analyses {
         Consumer<Trial> add = trial -> threads.fx().execute(() -> tested.add(trial));
         var request =
                 new MutationTesting(subject.model(), subject.instance(), subject.plan().deadlock());
-        mutants.ask(
+        mutation.start(
                 "Checking the original model",
                 (control, progress) -> {
-                    var result = request.run(control, states(progress), progress, add);
+                    var result = request.run(control, stateCountListener(progress), progress, add);
                     var document = new MutationDocument(result, subject.model().sources());
                     return ReportLine.of(subject, document.summary(), command);
                 });
@@ -129,15 +129,15 @@ public final class Analyses {
                         Set.of(),
                         Optional.empty(),
                         output);
-        code.ask(
+        generation.start(
                 "Generating",
                 (control, progress) -> {
                     var result =
                             request.run(
                                     control,
-                                    news -> {
-                                        states(progress).on(news);
-                                        if (news instanceof Progress.Ended) {
+                                    event -> {
+                                        stateCountListener(progress).on(event);
+                                        if (event instanceof Progress.Ended) {
                                             progress.accept("Comparing the code with the model");
                                         }
                                     });
@@ -149,7 +149,7 @@ public final class Analyses {
     /// time.
     public void reduce(Subject subject, Trace trace) {
         long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
-        steps.ask("Reducing", (_, _) -> AtomicStepsReport.of(subject, trace, seed));
+        reduction.start("Reducing", (_, _) -> AtomicStepsReport.of(subject, trace, seed));
     }
 
     /// Explores for as long as the form allows, or for ten seconds.
@@ -163,26 +163,26 @@ public final class Analyses {
                         time.equals(subject.plan().maxTime())
                                 ? Map.of("--max-time", time.toMillis() + "ms")
                                 : Map.of());
-        size.ask(
+        estimation.start(
                 "Exploring for " + Words.duration(time) + ", then with smaller bounds",
                 (control, progress) -> {
-                    var result = request.run(control, states(progress));
+                    var result = request.run(control, stateCountListener(progress));
                     return ReportLine.of(subject, new EstimateDocument(result).full(), text);
                 });
     }
 
-    private static Progress.Listener states(Consumer<String> progress) {
-        return BackgroundJob.snapshots(news ->
-                progress.accept("Exploring: " + Words.count(news.census().distinct(), "state")));
+    private static Progress.Listener stateCountListener(Consumer<String> progress) {
+        return BackgroundJob.snapshots(event ->
+                progress.accept("Exploring: " + Words.count(event.census().distinct(), "state")));
     }
 
     /// Walks as the form says.
     ///
     /// @param command the command line that does the same, with these options
     /// @throws IllegalArgumentException when a number in the form is none
-    public void walk(Subject subject, Function<Map<String, String>, String> command) {
+    public void simulate(Subject subject, Function<Map<String, String>, String> command) {
         var plan = form.plan(subject.plan().deadlock());
-        var walked =
+        var simulated =
                 new Subject(
                         subject.spec(),
                         subject.model(),
@@ -191,14 +191,14 @@ public final class Analyses {
                         command.apply(WalkFormViewModel.flags(plan)));
         var request =
                 new Simulation(subject.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
-        walks.ask(
+        simulation.start(
                 "Simulating",
                 (control, progress) -> {
                     var result = request.run(control, text -> progress.accept(text.get()));
                     var document =
                             new SimulationDocument(
                                     subject.instance(), subject.model().sources(), result);
-                    return ReportLine.of(walked, document.full(), walked.command());
+                    return ReportLine.of(simulated, document.full(), simulated.command());
                 });
     }
 }

@@ -28,29 +28,29 @@ public final class AnalysisTabs {
     /// How many states there are.
     ///
     /// @param estimate asks
-    /// @param open shows a trace
-    public static Tab size(
-            AnalysisViewModel model, Command estimate, Consumer<DisplayedTrace> open) {
-        var none =
+    /// @param openTrace shows a trace
+    public static Tab estimation(
+            AnalysisViewModel model, Command estimate, Consumer<DisplayedTrace> openTrace) {
+        var placeholder =
                 new EmptyPane(
                         Feather.BAR_CHART_2,
                         "How many states are there?",
                         "Searches for ten seconds, or for Max time if set, then"
                                 + " estimates the size of the state space and its main causes.");
-        var head = new HBox(8, button(estimate, "estimate-size"));
-        return tab("Size", new AnalysisView(model, head, none, open), model);
+        var header = new HBox(8, button(estimate, "estimate-size"));
+        return tab("Size", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
     /// Random walks.
     ///
-    /// @param walk asks
-    /// @param open shows a trace
-    public static Tab walks(
+    /// @param simulate asks
+    /// @param openTrace shows a trace
+    public static Tab simulation(
             AnalysisViewModel model,
             WalkFormViewModel form,
-            Command walk,
-            Consumer<DisplayedTrace> open) {
-        var none =
+            Command simulate,
+            Consumer<DisplayedTrace> openTrace) {
+        var placeholder =
                 new EmptyPane(
                         Feather.SHUFFLE,
                         "No simulation yet",
@@ -63,57 +63,58 @@ public final class AnalysisTabs {
                         "Steers every second walk toward rarely taken steps. When"
                                 + " off, steps are chosen uniformly."));
         guided.selectedProperty().bindBidirectional(form.guidedProperty());
-        var head = new HBox(8);
-        head.getChildren().add(button(walk, "walk-at-random"));
-        number(head, "Walks", form.walksProperty(), "", "walk-count");
-        number(head, "Max depth", form.depthProperty(), "", "walk-depth");
-        number(head, "Seed", form.seedProperty(), "random", "walk-seed");
-        head.getChildren().add(guided);
-        return tab("Simulation", new AnalysisView(model, head, none, open), model);
+        var header = new HBox(8);
+        header.getChildren().add(button(simulate, "walk-at-random"));
+        addNumberField(header, "Walks", form.walksProperty(), "", "walk-count");
+        addNumberField(header, "Max depth", form.depthProperty(), "", "walk-depth");
+        addNumberField(header, "Seed", form.seedProperty(), "random", "walk-seed");
+        header.getChildren().add(guided);
+        return tab("Simulation", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
     /// Creates the tab for mutation testing.
     ///
     /// @param mutate starts the run
     /// @param showSource shows a mutated line in the editor
-    public static Tab mutants(
+    public static Tab mutation(
             Analyses analyses, Command mutate, Consumer<Mutant.Place> showSource) {
-        var model = analyses.mutants();
-        var head = new HBox(8, button(mutate, "mutate"));
+        var model = analyses.mutation();
+        var header = new HBox(8, button(mutate, "mutate"));
         var body = new MutantsView(analyses, showSource);
-        return tab("Mutants", new AnalysisView(model, head, body), model);
+        return tab("Mutants", new AnalysisView(model, header, body), model);
     }
 
     /// The implementation, as files.
     ///
     /// @param generate asks
-    /// @param open shows a trace
-    public static Tab code(
-            AnalysisViewModel model, Command generate, Consumer<DisplayedTrace> open) {
-        var none =
+    /// @param openTrace shows a trace
+    public static Tab generation(
+            AnalysisViewModel model, Command generate, Consumer<DisplayedTrace> openTrace) {
+        var placeholder =
                 new EmptyPane(
                         Feather.PACKAGE,
                         "No implementation yet",
                         "Generates a Maven project and tests it against every"
                                 + " explored transition before saving it.");
-        var head = new HBox(8, button(generate, "generate"));
-        return tab("Implementation", new AnalysisView(model, head, none, open), model);
+        var header = new HBox(8, button(generate, "generate"));
+        return tab(
+                "Implementation", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
     /// The atomic steps of a trace.
     ///
     /// @param reduce asks
-    /// @param open shows a trace
-    public static Tab steps(
-            AnalysisViewModel model, Command reduce, Consumer<DisplayedTrace> open) {
-        var none =
+    /// @param openTrace shows a trace
+    public static Tab reduction(
+            AnalysisViewModel model, Command reduce, Consumer<DisplayedTrace> openTrace) {
+        var placeholder =
                 new EmptyPane(
                         Feather.MINIMIZE_2,
                         "Are steps atomic?",
                         "Randomly interleaves the trace's sends and receives, then"
                                 + " reorders commuting events to restore atomic steps.");
-        var head = new HBox(8, button(reduce, "reduce"));
-        return tab("Atomic", new AnalysisView(model, head, none, open), model);
+        var header = new HBox(8, button(reduce, "reduce"));
+        return tab("Atomic", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
     private static Tab tab(String name, AnalysisView view, AnalysisViewModel model) {
@@ -133,8 +134,8 @@ public final class AnalysisTabs {
         return button;
     }
 
-    private static void number(
-            HBox head, String name, StringProperty value, String prompt, String id) {
+    private static void addNumberField(
+            HBox header, String name, StringProperty value, String prompt, String id) {
         var field = new TextField();
         field.setId(id);
         field.setPromptText(prompt);
@@ -145,6 +146,6 @@ public final class AnalysisTabs {
         label.setLabelFor(field);
         var box = new HBox(6, label, field);
         box.setAlignment(Pos.CENTER_LEFT);
-        head.getChildren().add(box);
+        header.getChildren().add(box);
     }
 }

@@ -23,36 +23,39 @@ public final class AnalysisView extends VBox {
 
     /// Creates a view that shows the report.
     ///
-    /// @param head the controls that start the analysis
-    /// @param none the placeholder shown until there is a report
-    /// @param open shows a trace
+    /// @param header the controls that start the analysis
+    /// @param placeholder the placeholder shown until there is a report
+    /// @param openTrace shows a trace
     public AnalysisView(
-            AnalysisViewModel model, HBox head, EmptyPane none, Consumer<DisplayedTrace> open) {
-        this(model, head, new StackPane(report(model, open), none));
-        model.toldProperty().subscribe(lines -> Panes.show(none, lines.isEmpty()));
+            AnalysisViewModel model,
+            HBox header,
+            EmptyPane placeholder,
+            Consumer<DisplayedTrace> openTrace) {
+        this(model, header, new StackPane(report(model, openTrace), placeholder));
+        model.reportProperty().subscribe(lines -> Panes.show(placeholder, lines.isEmpty()));
     }
 
     /// Creates a view that shows the results in `body`.
-    AnalysisView(AnalysisViewModel model, HBox head, Node body) {
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("tab-head");
+    AnalysisView(AnalysisViewModel model, HBox header, Node body) {
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("tab-head");
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().addAll(head, progress(model), body);
+        getChildren().addAll(header, progress(model), body);
     }
 
     /// Returns a pane with the lines of the latest report.
-    private static ScrollPane report(AnalysisViewModel model, Consumer<DisplayedTrace> open) {
+    private static ScrollPane report(AnalysisViewModel model, Consumer<DisplayedTrace> openTrace) {
         var lines = new VBox();
         lines.getStyleClass().add("told-lines");
         var scroll = new ScrollPane(lines);
         scroll.setFitToWidth(true);
         scroll.getStyleClass().add("why-scroll");
-        model.toldProperty()
+        model.reportProperty()
                 .subscribe(report -> {
                     lines.getChildren()
                             .setAll(
                                     report.stream()
-                                            .map(it -> new ReportLineView(it, open))
+                                            .map(it -> new ReportLineView(it, openTrace))
                                             .toList());
                     Panes.show(scroll, !report.isEmpty());
                     scroll.setVvalue(0);
@@ -61,16 +64,16 @@ public final class AnalysisView extends VBox {
     }
 
     private static Node progress(AnalysisViewModel model) {
-        var turning = new ProgressIndicator();
-        turning.setMaxSize(16, 16);
-        var words = new Label();
-        words.textProperty().bind(model.doingProperty());
+        var spinner = new ProgressIndicator();
+        spinner.setMaxSize(16, 16);
+        var progressLabel = new Label();
+        progressLabel.textProperty().bind(model.statusProperty());
         var cancel = Buttons.link("Cancel", model::cancel);
         cancel.setId("cancel-sampling");
-        var line = new HBox(8, turning, words, Panes.spacer(), cancel);
+        var line = new HBox(8, spinner, progressLabel, Panes.spacer(), cancel);
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("claims-progress");
-        model.doingProperty().subscribe(text -> Panes.show(line, !text.isEmpty()));
+        model.statusProperty().subscribe(text -> Panes.show(line, !text.isEmpty()));
         return line;
     }
 }

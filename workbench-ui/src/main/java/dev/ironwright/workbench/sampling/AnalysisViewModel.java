@@ -16,9 +16,9 @@ import java.util.List;
 public final class AnalysisViewModel {
 
     private final BackgroundJob<String> job;
-    private final ReadOnlyStringWrapper doing = new ReadOnlyStringWrapper("");
-    private final BooleanBinding working = doing.isNotEmpty();
-    private final ReadOnlyObjectWrapper<List<ReportLine>> told =
+    private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
+    private final BooleanBinding working = status.isNotEmpty();
+    private final ReadOnlyObjectWrapper<List<ReportLine>> report =
             new ReadOnlyObjectWrapper<>(List.of());
 
     public AnalysisViewModel(Threads threads) {
@@ -26,8 +26,8 @@ public final class AnalysisViewModel {
     }
 
     /// How far it is; empty when nothing is asked.
-    public ReadOnlyStringProperty doingProperty() {
-        return doing.getReadOnlyProperty();
+    public ReadOnlyStringProperty statusProperty() {
+        return status.getReadOnlyProperty();
     }
 
     /// True until it has ended.
@@ -36,25 +36,25 @@ public final class AnalysisViewModel {
     }
 
     /// What came of it.
-    public ReadOnlyObjectProperty<List<ReportLine>> toldProperty() {
-        return told.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<ReportLine>> reportProperty() {
+        return report.getReadOnlyProperty();
     }
 
     /// Asks, unless something is being asked.
     ///
-    /// @param what it is, in words, until there are figures
+    /// @param initialStatus it is, in words, until there are figures
     /// @param work answers in lines, and reports how far it is in words
-    public void ask(String what, BackgroundJob.Work<String, List<ReportLine>> work) {
+    public void start(String initialStatus, BackgroundJob.Work<String, List<ReportLine>> work) {
         if (working.get()) {
             return;
         }
-        told.set(List.of());
-        doing.set(what);
+        report.set(List.of());
+        status.set(initialStatus);
         job.start(
                 work,
-                doing::set,
-                this::end,
-                thrown -> end(List.of(ReportLine.of(ReportLine.Style.BAD, text(thrown)))));
+                status::set,
+                this::finish,
+                thrown -> finish(List.of(ReportLine.of(ReportLine.Style.BAD, text(thrown)))));
     }
 
     /// Ends it soon; it tells what it found by then.
@@ -64,14 +64,14 @@ public final class AnalysisViewModel {
 
     /// Forgets what was told, and what is being asked.
     public void clear() {
-        job.drop();
-        doing.set("");
-        told.set(List.of());
+        job.discard();
+        status.set("");
+        report.set(List.of());
     }
 
-    private void end(List<ReportLine> answer) {
-        told.set(answer);
-        doing.set("");
+    private void finish(List<ReportLine> lines) {
+        report.set(lines);
+        status.set("");
     }
 
     private static String text(Throwable thrown) {

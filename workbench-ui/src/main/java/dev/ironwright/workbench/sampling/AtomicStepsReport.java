@@ -36,16 +36,16 @@ final class AtomicStepsReport {
         var text = new ReductionText(AnsiStyle.NONE);
         var breach = Obligation.breach(log);
         if (breach.isPresent()) {
-            return written(
+            return toReportLines(
                     ReportLine.of(Style.BAD, "The trace is not reducible"),
                     text.lines(breach.get()));
         }
         var reduced = Reduction.of(log);
-        return written(
+        return toReportLines(
                 ReportLine.of(Style.GOOD, text.sentence(log, reduced)), text.lines(log, reduced));
     }
 
-    private static List<ReportLine> written(ReportLine first, List<String> text) {
+    private static List<ReportLine> toReportLines(ReportLine first, List<String> text) {
         var lines = new ArrayList<ReportLine>();
         lines.add(first);
         for (var line : text) {

@@ -39,14 +39,14 @@ final class MutantsView extends StackPane {
         var side = new ScrollPane(new VBox(details, summary));
         side.setFitToWidth(true);
         var split = new SplitPane(side);
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.SCISSORS,
                         "Would the claims detect a bug?",
                         "Mutation testing makes one small change to the model at a"
                                 + " time and reports which claims detect it.");
-        getChildren().addAll(split, none);
-        var report = analyses.mutants().toldProperty();
+        getChildren().addAll(split, placeholder);
+        var report = analyses.mutation().reportProperty();
         Runnable update =
                 () -> {
                     // A model that fails its own check has a report, but no mutants.
@@ -56,7 +56,7 @@ final class MutantsView extends StackPane {
                         split.getItems().addFirst(table);
                         split.setDividerPositions(0.7);
                     }
-                    Panes.show(none, analyses.trials().isEmpty() && report.get().isEmpty());
+                    Panes.show(placeholder, analyses.trials().isEmpty() && report.get().isEmpty());
                 };
         analyses.trials().emptyProperty().subscribe(_ -> update.run());
         report.subscribe(lines -> {
@@ -81,7 +81,7 @@ final class MutantsView extends StackPane {
         var link = Buttons.link(location, () -> showSource.accept(mutant.place()));
         link.setId("mutant-source");
         link.setMnemonicParsing(false);
-        Buttons.explain(link, "Show in the source");
+        Buttons.setHelp(link, "Show in the source");
         details.getChildren()
                 .setAll(
                         line(Style.HEADING, "#%d %s".formatted(mutant.id(), mutant.where())),

@@ -14,18 +14,18 @@ import java.util.function.LongSupplier;
 /// The options for random simulation: number of walks, depth, seed and guidance.
 public final class WalkFormViewModel {
 
-    private static final String WALKS = "1000";
-    private static final String DEPTH = "100";
+    private static final String DEFAULT_WALKS = "1000";
+    private static final String DEFAULT_DEPTH = "100";
 
-    private final StringProperty walks = new SimpleStringProperty(WALKS);
-    private final StringProperty depth = new SimpleStringProperty(DEPTH);
+    private final StringProperty walks = new SimpleStringProperty(DEFAULT_WALKS);
+    private final StringProperty depth = new SimpleStringProperty(DEFAULT_DEPTH);
     private final StringProperty seed = new SimpleStringProperty("");
     private final BooleanProperty guided = new SimpleBooleanProperty(true);
-    private final LongSupplier anySeed;
+    private final LongSupplier randomSeed;
 
-    /// @param anySeed gives a seed where none is written
-    public WalkFormViewModel(LongSupplier anySeed) {
-        this.anySeed = anySeed;
+    /// @param randomSeed gives a seed where none is written
+    public WalkFormViewModel(LongSupplier randomSeed) {
+        this.randomSeed = randomSeed;
     }
 
     public StringProperty walksProperty() {
@@ -51,9 +51,9 @@ public final class WalkFormViewModel {
     /// @throws IllegalArgumentException when a number is none, or too small
     WalkPlan plan(boolean deadlock) {
         return new WalkPlan(
-                seed.get().isBlank() ? anySeed.getAsLong() : number("seed", seed),
-                Math.toIntExact(number("walks", walks)),
-                Math.toIntExact(number("max depth", depth)),
+                seed.get().isBlank() ? randomSeed.getAsLong() : parseNumber("seed", seed),
+                Math.toIntExact(parseNumber("walks", walks)),
+                Math.toIntExact(parseNumber("max depth", depth)),
                 deadlock,
                 guided.get() ? WalkPlan.Choice.GUIDED : WalkPlan.Choice.UNIFORM);
     }
@@ -73,7 +73,7 @@ public final class WalkFormViewModel {
         return flags;
     }
 
-    private static long number(String name, StringProperty text) {
+    private static long parseNumber(String name, StringProperty text) {
         try {
             return Math.toIntExact(Long.parseLong(text.get().strip().replace(",", "")));
         } catch (NumberFormatException | ArithmeticException _) {

@@ -33,8 +33,8 @@ public final class BackgroundJob<P> {
 
     /// Returns a search listener that forwards only progress snapshots.
     public static Progress.Listener snapshots(Consumer<? super Progress.Snapshot> progress) {
-        return news -> {
-            if (news instanceof Progress.Snapshot snapshot) {
+        return event -> {
+            if (event instanceof Progress.Snapshot snapshot) {
                 progress.accept(snapshot);
             }
         };
@@ -43,36 +43,36 @@ public final class BackgroundJob<P> {
     /// Starts a run. An earlier run becomes stale, but is not stopped.
     ///
     /// @param progress receives the latest report; intermediate reports may be skipped
-    /// @param done receives the result, after the last report
+    /// @param onDone receives the result, after the last report
     public <R> void start(
             Work<P, R> work,
             Consumer<P> progress,
-            Consumer<? super R> done,
-            Consumer<Throwable> failed) {
+            Consumer<? super R> onDone,
+            Consumer<Throwable> onFailure) {
         var run = new Run<>(progress);
         latest = run;
-        add(() -> work.run(run.control, report -> hear(run, report)), done, failed);
+        add(() -> work.run(run.control, report -> queueProgress(run, report)), onDone, onFailure);
     }
 
     /// Starts a run that reports no progress. Earlier runs become stale.
     public <R> void start(
-            Threads.Task<R> task, Consumer<? super R> done, Consumer<Throwable> failed) {
-        start((_, _) -> task.run(), _ -> {}, done, failed);
+            Threads.Task<R> task, Consumer<? super R> onDone, Consumer<Throwable> onFailure) {
+        start((_, _) -> task.run(), _ -> {}, onDone, onFailure);
     }
 
     /// Starts a run that reports no progress and sends failures to [Threads#failed].
-    public <R> void start(Threads.Task<R> task, Consumer<? super R> done) {
-        start(task, done, threads.failed());
+    public <R> void start(Threads.Task<R> task, Consumer<? super R> onDone) {
+        start(task, onDone, threads.failed());
     }
 
     /// Adds a task to the latest run, so that both become stale together.
     public <R> void add(
-            Threads.Task<R> task, Consumer<? super R> done, Consumer<Throwable> failed) {
+            Threads.Task<R> task, Consumer<? super R> onDone, Consumer<Throwable> onFailure) {
         var run = latest;
-        threads.ask(
+        threads.submit(
                 task,
-                result -> end(run, () -> done.accept(result)),
-                thrown -> end(run, () -> failed.accept(thrown)));
+                result -> finishIfCurrent(run, () -> onDone.accept(result)),
+                thrown -> finishIfCurrent(run, () -> onFailure.accept(thrown)));
     }
 
     /// Returns a test of whether the latest run is still current, for tasks whose side effects
@@ -88,37 +88,37 @@ public final class BackgroundJob<P> {
     }
 
     /// Stops the latest run and ignores its result.
-    public void drop() {
+    public void discard() {
         latest.control.stop();
         latest = new Run<>(_ -> {});
     }
 
     /// Called on the worker thread. Queues at most one report, to avoid flooding the JavaFX
     /// thread.
-    private void hear(Run<P> run, P report) {
-        if (run.unseen.getAndSet(report) == null) {
-            threads.fx().execute(() -> tell(run));
+    private void queueProgress(Run<P> run, P report) {
+        if (run.pendingReport.getAndSet(report) == null) {
+            threads.fx().execute(() -> deliverProgress(run));
         }
     }
 
-    private void tell(Run<P> run) {
-        var report = run.unseen.getAndSet(null);
+    private void deliverProgress(Run<P> run) {
+        var report = run.pendingReport.getAndSet(null);
         if (report != null && run == latest) {
             run.progress.accept(report);
         }
     }
 
-    private void end(Run<P> run, Runnable answer) {
+    private void finishIfCurrent(Run<P> run, Runnable callback) {
         if (run == latest) {
-            tell(run);
-            answer.run();
+            deliverProgress(run);
+            callback.run();
         }
     }
 
     private static final class Run<P> {
 
         private final Control control = new Control();
-        private final AtomicReference<@Nullable P> unseen = new AtomicReference<>();
+        private final AtomicReference<@Nullable P> pendingReport = new AtomicReference<>();
         private final Consumer<P> progress;
 
         Run(Consumer<P> progress) {

@@ -37,6 +37,6 @@ public interface Choosers {
 
     /// Shows the manual.
     ///
-    /// @param place a page, with the heading that is wanted, such as `window.html#claims`
-    void manual(String place);
+    /// @param section a page, with the heading that is wanted, such as `window.html#claims`
+    void showManual(String section);
 }

@@ -26,42 +26,43 @@ public interface Exploration {
     List<Disabled> disabled(GlobalState state);
 
     /// What the claims say at the end of this trace.
-    Standing standing(Trace trace);
+    ClaimResults evaluateClaims(Trace trace);
 
     /// Follows a scenario.
     ReplayResult replay(Scenario scenario);
 
     /// The shortest way on from a state.
-    PathFinder.Way way(GlobalState from, Aim aim, Control control, Progress.Listener listener);
+    PathFinder.Way shortestPath(
+            GlobalState from, Target target, Control control, Progress.Listener listener);
 
     /// The result of evaluating all claims on a state and the step that led to it.
     ///
-    /// @param broken the violated claims, each with its violating arguments
+    /// @param violations the violated claims, each with its violating arguments
     /// @param goals the names of the satisfied goals
     /// @param isFinal whether the model may terminate in this state
-    /// @param admitted false if a constraint prunes this state
-    record Standing(
-            List<StateClaims.Violation> broken,
+    /// @param satisfiesConstraints false if a constraint prunes this state
+    record ClaimResults(
+            List<StateClaims.Violation> violations,
             List<String> goals,
             boolean isFinal,
-            boolean admitted) {
+            boolean satisfiesConstraints) {
 
-        public Standing {
-            broken = List.copyOf(broken);
+        public ClaimResults {
+            violations = List.copyOf(violations);
             goals = List.copyOf(goals);
         }
     }
 
     /// The target of a shortest-path search.
-    sealed interface Aim {
+    sealed interface Target {
 
         /// A state that satisfies the named goal.
-        record Goal(String name) implements Aim {}
+        record Goal(String name) implements Target {}
 
         /// A state or step that violates the named claim.
-        record Failure(String claim) implements Aim {}
+        record Violation(String claim) implements Target {}
 
         /// A state or step that violates any claim.
-        record AnyFailure() implements Aim {}
+        record AnyViolation() implements Target {}
     }
 }

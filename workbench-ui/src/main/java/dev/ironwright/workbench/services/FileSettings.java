@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 public final class FileSettings implements Settings {
 
     private final Path file;
-    private final Consumer<String> complaint;
+    private final Consumer<String> onError;
     private final Properties values = new Properties();
-    private boolean complained;
+    private boolean errorReported;
 
-    public FileSettings(Path file, Consumer<String> complaint) {
+    public FileSettings(Path file, Consumer<String> onError) {
         this.file = file;
-        this.complaint = complaint;
+        this.onError = onError;
         read();
     }
 
@@ -30,13 +30,13 @@ public final class FileSettings implements Settings {
             try (var reader = Files.newBufferedReader(file)) {
                 values.load(reader);
             } catch (IOException | IllegalArgumentException e) {
-                complain("read", e);
+                reportOnce("read", e);
             }
         }
     }
 
     /// The usual place on this system: `ironwright/window.properties` in the configuration folder.
-    public static Path usualPlace(Map<String, String> environment, Path home, String system) {
+    public static Path defaultLocation(Map<String, String> environment, Path home, String system) {
         var folder =
                 switch (system) {
                     case String s when s.startsWith("Windows") ->
@@ -73,7 +73,7 @@ public final class FileSettings implements Settings {
             values.store(text, "Ironwright window settings");
             WholeFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            complain("written", e);
+            reportOnce("written", e);
         }
     }
 
@@ -82,13 +82,13 @@ public final class FileSettings implements Settings {
         return Optional.ofNullable(file.toAbsolutePath().getParent());
     }
 
-    private void complain(String verb, Exception why) {
-        if (!complained) {
-            complained = true;
-            complaint.accept(
+    private void reportOnce(String verb, Exception cause) {
+        if (!errorReported) {
+            errorReported = true;
+            onError.accept(
                     ("The settings file cannot be %s: %s (%s). Check the file and its"
                                     + " permissions.")
-                            .formatted(verb, file, why.getMessage()));
+                            .formatted(verb, file, cause.getMessage()));
         }
     }
 }

@@ -13,16 +13,16 @@ import java.util.Optional;
 /// @param recent the most recent conforming steps
 /// @param steps the total number of steps checked
 /// @param claims the number of claims checked
-/// @param asked the number of states in which claims were evaluated
-/// @param behind how far checking lags behind the servers
-/// @param forgets whether old packets have been discarded
-/// @param wrong the mismatch or violation that ended the check, if any
+/// @param checkedStates the number of states in which claims were evaluated
+/// @param lag how far checking lags behind the servers
+/// @param discardedPackets whether old packets have been discarded
+/// @param failure the mismatch or violation that ended the check, if any
 public record FollowedSteps(
         Instance instance,
         RecentSteps recent,
         long steps,
         long claims,
-        long asked,
-        Duration behind,
-        boolean forgets,
-        Optional<ConformanceResult> wrong) {}
+        long checkedStates,
+        Duration lag,
+        boolean discardedPackets,
+        Optional<ConformanceResult> failure) {}

@@ -10,22 +10,23 @@ import java.util.List;
 ///
 /// @param summary a one-sentence description, or empty
 /// @param variants its seeded bugs and named configurations
-/// @param tales its bundled scenarios
-public record LibraryEntry(String name, String summary, List<Edition> variants, List<Tale> tales) {
+/// @param scenarios its bundled scenarios
+public record LibraryEntry(
+        String name, String summary, List<VariantInfo> variants, List<BundledScenario> scenarios) {
 
     /// A protocol variant: a seeded bug or a named set of bounds.
-    public record Edition(String name, String story, boolean isBug) {}
+    public record VariantInfo(String name, String description, boolean isBug) {}
 
     /// A bundled scenario with its command-line name, title and source text.
-    public record Tale(String name, String title, String text) {}
+    public record BundledScenario(String name, String title, String text) {}
 
     public LibraryEntry {
         variants = List.copyOf(variants);
-        tales = List.copyOf(tales);
+        scenarios = List.copyOf(scenarios);
     }
 
     /// A protocol without scenarios.
-    public LibraryEntry(String name, String summary, List<Edition> variants) {
+    public LibraryEntry(String name, String summary, List<VariantInfo> variants) {
         this(name, summary, variants, List.of());
     }
 
@@ -33,18 +34,20 @@ public record LibraryEntry(String name, String summary, List<Edition> variants, 
         return new LibraryEntry(
                 entry.name(),
                 entry.summary(),
-                entry.variants().stream().map(LibraryEntry::edition).toList(),
-                entry.scenarios().stream().map(file -> tale(entry.name(), file)).toList());
+                entry.variants().stream().map(LibraryEntry::variantInfo).toList(),
+                entry.scenarios().stream()
+                        .map(file -> bundledScenario(entry.name(), file))
+                        .toList());
     }
 
     /// The first line of a scenario is its title.
-    private static Tale tale(String protocol, SourceFile file) {
+    private static BundledScenario bundledScenario(String protocol, SourceFile file) {
         var name = file.name().replaceFirst("^.*/", "").replaceFirst("\\.scenario$", "");
         var title = file.text().strip().lines().findFirst().orElse(name);
-        return new Tale(protocol + "/" + name, title, file.text());
+        return new BundledScenario(protocol + "/" + name, title, file.text());
     }
 
-    private static Edition edition(Variant variant) {
-        return new Edition(variant.name(), variant.story(), !variant.isConfiguration());
+    private static VariantInfo variantInfo(Variant variant) {
+        return new VariantInfo(variant.name(), variant.story(), !variant.isConfiguration());
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /// Runs a model's generated servers in a temporary folder, reusing cached builds.
 final class LiveCluster implements ServerCluster {
 
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_LATENCY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long PAUSE_MILLIS = 50;
     private static final int MEGABYTE = 1_000_000;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -40,23 +40,23 @@ final class LiveCluster implements ServerCluster {
     private final LogFollower follower;
 
     /// A shutdown hook that stops the servers.
-    private final Thread orphans;
+    private final Thread shutdownHook;
 
-    private final Object counting = new Object();
-    private Histogram latencies = new Histogram(LONGEST_NANOS, 2);
-    private long since = System.nanoTime();
-    private volatile int clients;
+    private final Object loadLock = new Object();
+    private Histogram latencies = new Histogram(MAX_LATENCY_NANOS, 2);
+    private long intervalStart = System.nanoTime();
+    private volatile int targetClients;
     private volatile String request = "";
-    private int asking;
+    private int activeClients;
 
     private LiveCluster(
             Path folder, ServerProcesses processes, Optional<Client> client, LogFollower follower) {
         this.folder = folder;
         this.processes = processes;
-        orphans = new Thread(processes::close, "cluster-shutdown");
+        shutdownHook = new Thread(processes::close, "cluster-shutdown");
         this.client = client;
         this.follower = follower;
-        Runtime.getRuntime().addShutdownHook(orphans);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     static ServerCluster start(Loaded model, Instance instance) throws Exception {
@@ -129,7 +129,7 @@ final class LiveCluster implements ServerCluster {
                 running,
                 status.isPresent(),
                 status.map(LiveCluster::megabytes).orElse(0L),
-                running ? "" : lastWords(host));
+                running ? "" : lastOutput(host));
     }
 
     private static long megabytes(JsonObject status) {
@@ -137,7 +137,7 @@ final class LiveCluster implements ServerCluster {
         return bytes == null ? 0 : bytes.getAsLong() / MEGABYTE;
     }
 
-    private String lastWords(HostName host) {
+    private String lastOutput(HostName host) {
         try {
             return String.join("\n", processes.lastLines(host, 3));
         } catch (IOException e) {
@@ -145,7 +145,7 @@ final class LiveCluster implements ServerCluster {
         }
     }
 
-    private HostName named(String server) {
+    private HostName hostNamed(String server) {
         return processes.configuration().servers().stream()
                 .filter(host -> host.toString().equals(server))
                 .findFirst()
@@ -154,12 +154,12 @@ final class LiveCluster implements ServerCluster {
 
     @Override
     public void stop(String server) throws InterruptedException {
-        processes.kill(named(server));
+        processes.kill(hostNamed(server));
     }
 
     @Override
     public void start(String server) throws IOException {
-        processes.start(named(server));
+        processes.start(hostNamed(server));
     }
 
     @Override
@@ -168,90 +168,90 @@ final class LiveCluster implements ServerCluster {
     }
 
     @Override
-    public CompletableFuture<String> ask(String text) {
+    public CompletableFuture<String> send(String text) {
         return client.orElseThrow()
                 .ask(text.getBytes(StandardCharsets.UTF_8))
-                .thenApply(answer -> new String(answer, StandardCharsets.UTF_8));
+                .thenApply(response -> new String(response, StandardCharsets.UTF_8));
     }
 
     @Override
-    public void load(int wanted, String text) {
+    public void setLoad(int clientCount, String text) {
         request = text;
-        clients = wanted;
-        synchronized (counting) {
-            for (; asking < wanted; asking++) {
-                askOn();
+        targetClients = clientCount;
+        synchronized (loadLock) {
+            for (; activeClients < clientCount; activeClients++) {
+                sendWhenCaughtUp();
             }
         }
     }
 
     /// Sends a client's next request, pausing while conformance checking lags so that unchecked
     /// logs cannot fill the disk.
-    private void askOn() {
-        if (follower.isLate()) {
+    private void sendWhenCaughtUp() {
+        if (follower.isLagging()) {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                    .execute(this::askOrEnd);
+                    .execute(this::sendOrStop);
             return;
         }
-        askNow();
+        sendNow();
     }
 
-    private void askOrEnd() {
-        synchronized (counting) {
-            if (asking > clients) {
-                asking--;
+    private void sendOrStop() {
+        synchronized (loadLock) {
+            if (activeClients > targetClients) {
+                activeClients--;
                 return;
             }
         }
-        askOn();
+        sendWhenCaughtUp();
     }
 
-    private void askNow() {
-        long begin = System.nanoTime();
-        var _ = ask(request).whenComplete((_, failure) -> answered(begin, failure == null));
+    private void sendNow() {
+        long startNanos = System.nanoTime();
+        var _ = send(request).whenComplete((_, failure) -> onResponse(startNanos, failure == null));
     }
 
-    private void answered(long begin, boolean well) {
-        synchronized (counting) {
-            if (well) {
-                latencies.recordValue(Math.min(System.nanoTime() - begin, LONGEST_NANOS));
+    private void onResponse(long startNanos, boolean succeeded) {
+        synchronized (loadLock) {
+            if (succeeded) {
+                latencies.recordValue(Math.min(System.nanoTime() - startNanos, MAX_LATENCY_NANOS));
             }
-            if (!well) {
-                asking--;
+            if (!succeeded) {
+                activeClients--;
                 return;
             }
         }
-        askOrEnd();
+        sendOrStop();
     }
 
     @Override
     public Traffic traffic() {
-        synchronized (counting) {
+        synchronized (loadLock) {
             long now = System.nanoTime();
-            var seen = latencies;
-            var nanos = Math.max(1, now - since);
-            latencies = new Histogram(LONGEST_NANOS, 2);
-            since = now;
+            var recorded = latencies;
+            var nanos = Math.max(1, now - intervalStart);
+            latencies = new Histogram(MAX_LATENCY_NANOS, 2);
+            intervalStart = now;
             return new Traffic(
-                    seen.getTotalCount() * TimeUnit.SECONDS.toNanos(1) / nanos,
-                    seen.getValueAtPercentile(50) / NANOS_PER_MILLI,
-                    seen.getValueAtPercentile(99) / NANOS_PER_MILLI);
+                    recorded.getTotalCount() * TimeUnit.SECONDS.toNanos(1) / nanos,
+                    recorded.getValueAtPercentile(50) / NANOS_PER_MILLI,
+                    recorded.getValueAtPercentile(99) / NANOS_PER_MILLI);
         }
     }
 
     @Override
-    public Optional<FollowedSteps> followed() throws IOException {
-        return follower.now();
+    public Optional<FollowedSteps> conformance() throws IOException {
+        return follower.snapshot();
     }
 
     @Override
     public void close() {
-        clients = 0;
+        targetClients = 0;
         client.ifPresent(Client::close);
         processes.close();
         follower.close();
         try {
-            Runtime.getRuntime().removeShutdownHook(orphans);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException _) {
             // The workbench is ending, and the servers with it.
         }

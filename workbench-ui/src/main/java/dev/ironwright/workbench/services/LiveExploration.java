@@ -23,8 +23,8 @@ final class LiveExploration implements Exploration {
 
     private final Instance instance;
     private final Plan plan;
-    private final Object steps = new Object();
-    private final Object asking = new Object();
+    private final Object stepperLock = new Object();
+    private final Object claimsLock = new Object();
     private Optional<Stepper> stepper = Optional.empty();
     private Optional<StateClaims> claims = Optional.empty();
 
@@ -35,30 +35,30 @@ final class LiveExploration implements Exploration {
 
     @Override
     public List<GlobalState> initial() {
-        synchronized (steps) {
+        synchronized (stepperLock) {
             return stepper().initial();
         }
     }
 
     @Override
     public List<Trace.Transition> successors(GlobalState state) {
-        synchronized (steps) {
+        synchronized (stepperLock) {
             return stepper().successors(state).stream().distinct().toList();
         }
     }
 
     @Override
     public List<Disabled> disabled(GlobalState state) {
-        synchronized (steps) {
+        synchronized (stepperLock) {
             return stepper().disabled(state);
         }
     }
 
     @Override
-    public Standing standing(Trace trace) {
-        synchronized (asking) {
+    public ClaimResults evaluateClaims(Trace trace) {
+        synchronized (claimsLock) {
             var state = trace.last();
-            return new Standing(
+            return new ClaimResults(
                     claims().violations(trace),
                     claims().goalsMet(state),
                     claims().isFinal(state),
@@ -72,14 +72,14 @@ final class LiveExploration implements Exploration {
     }
 
     @Override
-    public PathFinder.Way way(
-            GlobalState from, Aim aim, Control control, Progress.Listener listener) {
+    public PathFinder.Way shortestPath(
+            GlobalState from, Target target, Control control, Progress.Listener listener) {
         var finder = new PathFinder(instance, plan);
-        return switch (aim) {
-            case Aim.Goal(var name) -> finder.toGoal(from, name, control, listener);
-            case Aim.Failure(var claim) ->
+        return switch (target) {
+            case Target.Goal(var name) -> finder.toGoal(from, name, control, listener);
+            case Target.Violation(var claim) ->
                     finder.toViolation(from, List.of(claim), control, listener);
-            case Aim.AnyFailure _ -> finder.toViolation(from, List.of(), control, listener);
+            case Target.AnyViolation _ -> finder.toViolation(from, List.of(), control, listener);
         };
     }
 

@@ -24,29 +24,29 @@ final class LogFollower implements AutoCloseable {
     private static final LogReplayer.Memory MEMORY = new LogReplayer.Memory(2000, 20_000);
 
     /// The number of log lines checked before the lock is released.
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
 
     private static final long PAUSE_MILLIS = 100;
-    private static final Duration LATE = Duration.ofSeconds(2);
+    private static final Duration MAX_LAG = Duration.ofSeconds(2);
 
     private final Loaded model;
-    private final Instance chosen;
+    private final Instance configuredInstance;
     private final Path folder;
     private final int hosts;
     private final Thread thread;
-    private volatile boolean late;
+    private volatile boolean lagging;
 
-    private Optional<Course> course = Optional.empty();
-    private Optional<ConformanceResult> wrong = Optional.empty();
+    private Optional<Session> session = Optional.empty();
+    private Optional<ConformanceResult> mismatch = Optional.empty();
     private Optional<Exception> failure = Optional.empty();
 
-    private record Course(Logs logs, Instance instance, LogReplayer follower) {}
+    private record Session(Logs logs, Instance instance, LogReplayer replayer) {}
 
-    /// @param chosen the model within the bounds that say how many hosts there are
+    /// @param configuredInstance the model within the bounds that say how many hosts there are
     /// @param folder where the servers write their logs
-    LogFollower(Loaded model, Instance chosen, Path folder, int hosts) {
+    LogFollower(Loaded model, Instance configuredInstance, Path folder, int hosts) {
         this.model = model;
-        this.chosen = chosen;
+        this.configuredInstance = configuredInstance;
         this.folder = folder;
         this.hosts = hosts;
         thread = Thread.ofPlatform().daemon().name("cluster-conformance").unstarted(this::run);
@@ -58,7 +58,7 @@ final class LogFollower implements AutoCloseable {
 
     private void run() {
         try {
-            while (goOn()) {
+            while (checkNextBatch()) {
                 // Sleep even when behind, so that readers can acquire the lock.
                 Thread.sleep(isBehind() ? 1 : PAUSE_MILLIS);
             }
@@ -67,20 +67,20 @@ final class LogFollower implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             fail(e);
         } finally {
-            leave();
+            closeLogs();
         }
     }
 
     private synchronized boolean isBehind() {
-        return course.filter(it -> !it.follower.isLevel()).isPresent();
+        return session.filter(it -> !it.replayer.isLevel()).isPresent();
     }
 
-    private synchronized void leave() {
+    private synchronized void closeLogs() {
         // Pause the clients, because the logs are no longer consumed.
-        late = true;
+        lagging = true;
         try {
-            if (course.isPresent()) {
-                course.get().logs.close();
+            if (session.isPresent()) {
+                session.get().logs.close();
             }
         } catch (IOException e) {
             fail(e);
@@ -92,66 +92,66 @@ final class LogFollower implements AutoCloseable {
     }
 
     /// Follows some steps more; false when there is nothing to go on with.
-    private synchronized boolean goOn() throws IOException {
-        if (course.isEmpty()) {
-            course = open();
+    private synchronized boolean checkNextBatch() throws IOException {
+        if (session.isEmpty()) {
+            session = open();
         }
-        if (course.isPresent()) {
-            wrong = course.get().follower.follow(AT_ONCE);
-            late = behind(course.get().follower).compareTo(LATE) > 0;
+        if (session.isPresent()) {
+            mismatch = session.get().replayer.follow(BATCH_SIZE);
+            lagging = lag(session.get().replayer).compareTo(MAX_LAG) > 0;
         }
-        return wrong.isEmpty();
+        return mismatch.isEmpty();
     }
 
-    private static Duration behind(LogReplayer follower) {
-        return follower.isLevel() || follower.time() == 0
+    private static Duration lag(LogReplayer replayer) {
+        return replayer.isLevel() || replayer.time() == 0
                 ? Duration.ZERO
-                : Duration.ofMillis(System.currentTimeMillis() - follower.time());
+                : Duration.ofMillis(System.currentTimeMillis() - replayer.time());
     }
 
     /// Returns whether clients should pause until checking catches up.
-    boolean isLate() {
-        return late;
+    boolean isLagging() {
+        return lagging;
     }
 
     /// Empty until every server has begun.
-    private Optional<Course> open() throws IOException {
+    private Optional<Session> open() throws IOException {
         var logs = Logs.growing(folder, StepLog.ENDING, hosts);
         if (logs.isEmpty()) {
             return Optional.empty();
         }
-        var bounds = model.model().bounds().values(chosen.bounds());
+        var bounds = model.model().bounds().values(configuredInstance.bounds());
         var settings = new HashMap<>(Maps.transformValues(bounds, BoundsType::setting));
         settings.putAll(logs.get().settings());
         settings.putAll(logs.get().counts(model.model(), settings));
-        var network = Optional.of(chosen.setup().network());
+        var network = Optional.of(configuredInstance.setup().network());
         var claims = logs.get().askable(model.model().within(settings, network));
         var instance = model.model().claiming(claims).within(settings, network);
-        var follower = logs.get().follower(instance, MEMORY);
-        return Optional.of(new Course(logs.get(), instance, follower));
+        var replayer = logs.get().follower(instance, MEMORY);
+        return Optional.of(new Session(logs.get(), instance, replayer));
     }
 
     /// What was followed by now; empty until every server has begun.
     ///
     /// @throws UnreadableLogException when the steps cannot be followed
-    synchronized Optional<FollowedSteps> now() throws IOException {
+    synchronized Optional<FollowedSteps> snapshot() throws IOException {
         if (failure.isPresent()) {
             throw new IOException(
                     "Cannot check the servers' step logs: " + failure.get().getMessage(),
                     failure.get());
         }
-        return course.map(it -> {
-            var recent = it.follower.recent();
-            var extent = it.follower.extent();
+        return session.map(it -> {
+            var recent = it.replayer.recent();
+            var extent = it.replayer.extent();
             return new FollowedSteps(
                     it.instance,
                     recent,
                     extent.steps(),
-                    it.follower.claims(),
+                    it.replayer.claims(),
                     extent.asked(),
-                    behind(it.follower),
-                    it.follower.forgets(),
-                    wrong);
+                    lag(it.replayer),
+                    it.replayer.forgets(),
+                    mismatch);
         });
     }
 

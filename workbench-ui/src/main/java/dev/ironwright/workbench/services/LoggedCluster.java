@@ -52,13 +52,13 @@ final class LoggedCluster implements ServerCluster {
     }
 
     @Override
-    public CompletableFuture<String> ask(String request) {
+    public CompletableFuture<String> send(String request) {
         return CompletableFuture.failedFuture(
                 new IOException("Cannot send requests to externally started servers"));
     }
 
     @Override
-    public void load(int clients, String request) {
+    public void setLoad(int clients, String request) {
         // External servers cannot be sent requests.
     }
 
@@ -68,8 +68,8 @@ final class LoggedCluster implements ServerCluster {
     }
 
     @Override
-    public Optional<FollowedSteps> followed() throws IOException {
-        return follower.now();
+    public Optional<FollowedSteps> conformance() throws IOException {
+        return follower.snapshot();
     }
 
     @Override

@@ -32,11 +32,11 @@ public interface ServerCluster extends AutoCloseable {
 
     /// The status of one server process.
     ///
-    /// @param answers whether the server responds to status requests
+    /// @param responsive whether the server responds to status requests
     /// @param megabytes its resident memory, or 0 if unknown
-    /// @param lastWords its last output before it exited
+    /// @param lastOutput its last output before it exited
     record Server(
-            String name, boolean running, boolean answers, long megabytes, String lastWords) {}
+            String name, boolean running, boolean responsive, long megabytes, String lastOutput) {}
 
     /// Throughput and latency as measured by the clients.
     record Traffic(long requestsPerSecond, double p50Millis, double p99Millis) {}
@@ -54,10 +54,10 @@ public interface ServerCluster extends AutoCloseable {
     boolean servesClients();
 
     /// Asks the servers once.
-    CompletableFuture<String> ask(String request);
+    CompletableFuture<String> send(String request);
 
     /// Keeps so many clients asking this, one request after the other; with 0 they stop.
-    void load(int clients, String request);
+    void setLoad(int clients, String request);
 
     /// What was seen since the last call.
     Traffic traffic();
@@ -66,7 +66,7 @@ public interface ServerCluster extends AutoCloseable {
     /// server has begun.
     ///
     /// @throws Exception when they cannot be followed, with a message for people
-    Optional<FollowedSteps> followed() throws Exception;
+    Optional<FollowedSteps> conformance() throws Exception;
 
     /// Ends all servers.
     @Override

@@ -18,17 +18,17 @@ import java.util.List;
 /// The back-end operations that the workbench depends on. All may block, so call them in the
 /// background.
 public record Services(
-        Shelf shelf,
+        Catalog catalog,
         Opener opener,
         Check check,
-        WhyNot whyNot,
-        Coder coder,
+        DisabledActions disabledActions,
+        CodeGenerator codeGenerator,
         Explore explore,
         ServerCluster.Starter cluster) {
 
     /// Lists the built-in protocols.
     @FunctionalInterface
-    public interface Shelf {
+    public interface Catalog {
         List<LibraryEntry> protocols();
     }
 
@@ -54,13 +54,13 @@ public record Services(
 
     /// Lists the actions that are disabled in a state, with their reasons.
     @FunctionalInterface
-    public interface WhyNot {
+    public interface DisabledActions {
         List<Disabled> in(Instance instance, GlobalState state);
     }
 
     /// Generates the implementation of a model.
     @FunctionalInterface
-    public interface Coder {
+    public interface CodeGenerator {
         Implementation generate(Loaded model);
     }
 

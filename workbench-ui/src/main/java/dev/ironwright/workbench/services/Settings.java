@@ -18,13 +18,13 @@ public interface Settings {
         return Optional.empty();
     }
 
-    /// A list that was remembered with [#putAll]; empty when there is none.
-    default List<String> all(String key) {
+    /// A list that was remembered with [#putList]; empty when there is none.
+    default List<String> getList(String key) {
         return get(key).map(text -> text.lines().toList()).orElse(List.of());
     }
 
     /// Remembers values without line breaks.
-    default void putAll(String key, List<String> values) {
+    default void putList(String key, List<String> values) {
         put(key, String.join("\n", values));
     }
 

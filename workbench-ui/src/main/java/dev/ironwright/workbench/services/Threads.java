@@ -17,18 +17,19 @@ public record Threads(Executor background, Executor fx, Consumer<Throwable> fail
     }
 
     /// Runs the task in the background and hands its result over on the fx thread.
-    public <T> void ask(Task<T> task, Consumer<? super T> answer) {
-        ask(task, answer, failed);
+    public <T> void submit(Task<T> task, Consumer<? super T> onResult) {
+        submit(task, onResult, failed);
     }
 
     /// As above, with what to do when the task throws. Nothing that is thrown is swallowed.
-    public <T> void ask(Task<T> task, Consumer<? super T> answer, Consumer<Throwable> otherwise) {
+    public <T> void submit(
+            Task<T> task, Consumer<? super T> onResult, Consumer<Throwable> onFailure) {
         background.execute(() -> {
             try {
                 var result = task.run();
-                fx.execute(() -> answer.accept(result));
+                fx.execute(() -> onResult.accept(result));
             } catch (Throwable thrown) {
-                fx.execute(() -> otherwise.accept(thrown));
+                fx.execute(() -> onFailure.accept(thrown));
             }
         });
     }

@@ -29,18 +29,18 @@ public final class WholeFile {
             Files.write(real, bytes);
             return;
         }
-        var fresh = Files.createTempFile(folder, "." + real.getFileName(), ".tmp");
+        var temporary = Files.createTempFile(folder, "." + real.getFileName(), ".tmp");
         try {
             // The copy has the permissions of the file that it will replace.
             Files.copy(
                     real,
-                    fresh,
+                    temporary,
                     StandardCopyOption.REPLACE_EXISTING,
                     StandardCopyOption.COPY_ATTRIBUTES);
-            Files.write(fresh, bytes);
-            Files.move(fresh, real, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(temporary, bytes);
+            Files.move(temporary, real, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
         }
     }
 }

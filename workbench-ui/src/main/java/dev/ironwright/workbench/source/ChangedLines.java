@@ -18,10 +18,10 @@ public final class ChangedLines {
         var lines = text.lines().map(String::strip).toList();
         var blocks = new ArrayList<Block>();
         for (var hunk : variant.hunks()) {
-            var wanted = hunk.newLines().stream().map(String::strip).toList();
-            for (int i = 0; !wanted.isEmpty() && i + wanted.size() <= lines.size(); i++) {
-                if (lines.subList(i, i + wanted.size()).equals(wanted)) {
-                    blocks.add(new Block(i + 1, i + wanted.size()));
+            var newLines = hunk.newLines().stream().map(String::strip).toList();
+            for (int i = 0; !newLines.isEmpty() && i + newLines.size() <= lines.size(); i++) {
+                if (lines.subList(i, i + newLines.size()).equals(newLines)) {
+                    blocks.add(new Block(i + 1, i + newLines.size()));
                     break;
                 }
             }

@@ -26,57 +26,61 @@ final class CodeAssistance {
         job = new BackgroundJob<>(threads);
     }
 
-    void compiled(Loaded model) {
+    void setCompiledModel(Loaded model) {
         lastReady = Optional.of(model);
     }
 
     /// Another model is opened.
-    void forget() {
+    void reset() {
         lastReady = Optional.empty();
     }
 
     /// Finds the names that can stand at a place of a file.
-    void complete(OpenFile file, int caret, Consumer<List<Completion>> then) {
-        var texts = texts();
-        job.start(() -> Completion.at(texts, text(file, texts), caret), then, _ -> {});
+    void complete(OpenFile file, int caret, Consumer<List<Completion>> callback) {
+        var sources = sources();
+        job.start(() -> Completion.at(sources, sourceOf(file, sources), caret), callback, _ -> {});
     }
 
     void cancelCompletion() {
-        job.drop();
+        job.discard();
     }
 
     /// Gives what stands at a place of a file another name in all files.
     ///
-    /// @param refused told why this cannot be
-    void rename(OpenFile file, int place, String name, Runnable then, Consumer<String> refused) {
-        var texts = texts();
-        var before = text(file, texts).text();
-        threads.ask(
-                () -> Renaming.rename(texts, text(file, texts), place, name),
+    /// @param onError told why this cannot be
+    void rename(
+            OpenFile file, int offset, String name, Runnable callback, Consumer<String> onError) {
+        var sources = sources();
+        var before = sourceOf(file, sources).text();
+        threads.submit(
+                () -> Renaming.rename(sources, sourceOf(file, sources), offset, name),
                 changed -> {
                     var open = files.allProperty().get();
-                    var elsewhere = changed.subList(open.size(), changed.size());
+                    var otherFiles = changed.subList(open.size(), changed.size());
                     if (!file.textProperty().get().equals(before)) {
-                        refused.accept("The file changed during the rename. Try again.");
-                    } else if (elsewhere.equals(texts.subList(open.size(), texts.size()))) {
+                        onError.accept("The file changed during the rename. Try again.");
+                    } else if (otherFiles.equals(sources.subList(open.size(), sources.size()))) {
                         for (int i = 0; i < open.size(); i++) {
                             open.get(i).textProperty().set(changed.get(i).text());
                         }
-                        then.run();
+                        callback.run();
                     } else {
-                        refused.accept(
+                        onError.accept(
                                 "Other files use this name. Open their folder to rename it.");
                     }
                 },
-                thrown -> refused.accept(String.valueOf(thrown.getMessage())));
+                thrown -> onError.accept(String.valueOf(thrown.getMessage())));
     }
 
-    private static SourceFile text(OpenFile file, List<SourceFile> texts) {
-        return texts.stream().filter(it -> it.name().equals(file.name())).findFirst().orElseThrow();
+    private static SourceFile sourceOf(OpenFile file, List<SourceFile> sources) {
+        return sources.stream()
+                .filter(it -> it.name().equals(file.name()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// The model as the editor has it: the open files, then the others that it is compiled from.
-    private List<SourceFile> texts() {
+    private List<SourceFile> sources() {
         var open = files.allProperty().get();
         var names = open.stream().map(OpenFile::name).toList();
         var others =

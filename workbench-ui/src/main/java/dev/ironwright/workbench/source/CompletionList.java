@@ -26,17 +26,17 @@ import java.util.Locale;
 /// keyboard focus while it is open.
 final class CompletionList extends VBox {
 
-    private static final double LINE = 24;
+    private static final double ROW_HEIGHT = 24;
     private static final double WIDTH = 560;
     private static final double DOC_HEIGHT = 92;
-    private static final int MOST_LINES = 9;
+    private static final int MAX_LINES = 9;
 
     private final SourceViewModel model;
     private final ListView<Completion> list = new ListView<>();
     private final Label doc = new Label();
     private @Nullable CodeArea area;
-    private List<Completion> all = List.of();
-    private int start;
+    private List<Completion> proposals = List.of();
+    private int prefixStart;
 
     CompletionList(SourceViewModel model) {
         this.model = model;
@@ -45,9 +45,9 @@ final class CompletionList extends VBox {
         setManaged(false);
         setVisible(false);
         list.setFocusTraversable(false);
-        list.setFixedCellSize(LINE);
+        list.setFixedCellSize(ROW_HEIGHT);
         list.setCellFactory(_ -> new Cell());
-        list.setOnMouseClicked(_ -> take());
+        list.setOnMouseClicked(_ -> insertSelected());
         list.setPrefHeight(0);
         setVgrow(list, Priority.ALWAYS);
         doc.getStyleClass().add("completion-doc");
@@ -66,20 +66,20 @@ final class CompletionList extends VBox {
     }
 
     /// Offers names while one types here, after a dot or Ctrl+Space.
-    void serve(CodeArea editor, OpenFile file) {
-        editor.addEventFilter(KeyEvent.KEY_PRESSED, event -> press(event, editor, file));
+    void attachTo(CodeArea editor, OpenFile file) {
+        editor.addEventFilter(KeyEvent.KEY_PRESSED, event -> onKeyPressed(event, editor, file));
         editor.addEventHandler(
                 KeyEvent.KEY_TYPED,
                 event -> {
                     if (event.getCharacter().equals(".") && editor.isEditable()) {
-                        ask(editor, file);
+                        requestProposals(editor, file);
                     }
                 });
         editor.caretPositionProperty()
                 .addListener((_, _, _) -> {
                     if (isVisible()) {
                         // The caret moves before the text has changed.
-                        Platform.runLater(() -> narrow(editor.getCaretPosition()));
+                        Platform.runLater(() -> filterByPrefix(editor.getCaretPosition()));
                     }
                 });
         editor.focusedProperty()
@@ -90,10 +90,10 @@ final class CompletionList extends VBox {
                 });
     }
 
-    private void press(KeyEvent event, CodeArea editor, OpenFile file) {
+    private void onKeyPressed(KeyEvent event, CodeArea editor, OpenFile file) {
         if (event.isControlDown() && event.getCode() == KeyCode.SPACE) {
             if (editor.isEditable()) {
-                ask(editor, file);
+                requestProposals(editor, file);
             }
             event.consume();
             return;
@@ -101,11 +101,11 @@ final class CompletionList extends VBox {
         if (!isVisible()) {
             return;
         }
-        int at = list.getSelectionModel().getSelectedIndex();
+        int selected = list.getSelectionModel().getSelectedIndex();
         switch (event.getCode()) {
-            case UP -> choose(at - 1);
-            case DOWN -> choose(at + 1);
-            case ENTER, TAB -> take();
+            case UP -> select(selected - 1);
+            case DOWN -> select(selected + 1);
+            case ENTER, TAB -> insertSelected();
             case ESCAPE -> hide();
             default -> {
                 return;
@@ -114,13 +114,14 @@ final class CompletionList extends VBox {
         event.consume();
     }
 
-    private void choose(int index) {
+    private void select(int index) {
         int selected = Math.floorMod(index, list.getItems().size());
         list.getSelectionModel().select(selected);
-        list.scrollTo(Math.clamp(selected - (int) (list.getHeight() / LINE) + 2, 0, selected));
+        list.scrollTo(
+                Math.clamp(selected - (int) (list.getHeight() / ROW_HEIGHT) + 2, 0, selected));
     }
 
-    private void ask(CodeArea editor, OpenFile file) {
+    private void requestProposals(CodeArea editor, OpenFile file) {
         int caret = editor.getCaretPosition();
         model.assistance()
                 .complete(
@@ -129,14 +130,14 @@ final class CompletionList extends VBox {
                         found -> {
                             if (editor.isFocused()) {
                                 area = editor;
-                                all = found;
-                                start = start(editor.getText(), caret);
-                                narrow(editor.getCaretPosition());
+                                proposals = found;
+                                prefixStart = wordStart(editor.getText(), caret);
+                                filterByPrefix(editor.getCaretPosition());
                             }
                         });
     }
 
-    private static int start(String text, int caret) {
+    private static int wordStart(String text, int caret) {
         int start = Math.min(caret, text.length());
         while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
             start--;
@@ -145,38 +146,47 @@ final class CompletionList extends VBox {
     }
 
     /// Shows what begins with what is written by now.
-    private void narrow(int caret) {
+    private void filterByPrefix(int caret) {
         var editor = area;
-        if (editor == null || caret < start || start(editor.getText(), caret) != start) {
+        if (editor == null
+                || caret < prefixStart
+                || wordStart(editor.getText(), caret) != prefixStart) {
             hide();
             return;
         }
-        var written = editor.getText(start, caret).toLowerCase(Locale.ROOT);
-        var fitting =
-                all.stream()
-                        .filter(it -> it.name().toLowerCase(Locale.ROOT).startsWith(written))
+        var prefix = editor.getText(prefixStart, caret).toLowerCase(Locale.ROOT);
+        var matching =
+                proposals.stream()
+                        .filter(it -> it.name().toLowerCase(Locale.ROOT).startsWith(prefix))
                         .toList();
-        list.getItems().setAll(fitting);
+        list.getItems().setAll(matching);
         list.getSelectionModel().select(0);
         list.scrollTo(0);
-        Panes.show(doc, fitting.stream().anyMatch(it -> !it.doc().isEmpty()));
-        setVisible(!fitting.isEmpty());
-        Panes.afterLayout(this, () -> editor.getCaretBounds().ifPresent(this::place));
+        Panes.show(doc, matching.stream().anyMatch(it -> !it.doc().isEmpty()));
+        setVisible(!matching.isEmpty());
+        Panes.afterLayout(this, () -> editor.getCaretBounds().ifPresent(this::positionPopup));
     }
 
     /// Places the popup below the caret, or above it if more lines fit there.
-    private void place(Bounds caret) {
-        var at = getParent().screenToLocal(caret);
-        var room = getParent().getLayoutBounds();
+    private void positionPopup(Bounds caret) {
+        var caretBounds = getParent().screenToLocal(caret);
+        var available = getParent().getLayoutBounds();
         double frame = 4 + (doc.isVisible() ? DOC_HEIGHT : 0);
-        int wanted = Math.clamp(list.getItems().size(), 1, MOST_LINES);
-        int below = Math.clamp((int) ((room.getHeight() - at.getMaxY() - frame) / LINE), 0, wanted);
-        int above = Math.clamp((int) ((at.getMinY() - frame) / LINE), 0, wanted);
-        double height = frame + LINE * Math.max(1, Math.max(below, above));
+        int desiredRows = Math.clamp(list.getItems().size(), 1, MAX_LINES);
+        int below =
+                Math.clamp(
+                        (int)
+                                ((available.getHeight() - caretBounds.getMaxY() - frame)
+                                        / ROW_HEIGHT),
+                        0,
+                        desiredRows);
+        int above =
+                Math.clamp((int) ((caretBounds.getMinY() - frame) / ROW_HEIGHT), 0, desiredRows);
+        double height = frame + ROW_HEIGHT * Math.max(1, Math.max(below, above));
         resizeRelocate(
-                Math.max(0, Math.min(at.getMinX(), room.getWidth() - WIDTH)),
-                above > below ? at.getMinY() - height : at.getMaxY(),
-                Math.min(WIDTH, room.getWidth()),
+                Math.max(0, Math.min(caretBounds.getMinX(), available.getWidth() - WIDTH)),
+                above > below ? caretBounds.getMinY() - height : caretBounds.getMaxY(),
+                Math.min(WIDTH, available.getWidth()),
                 height);
     }
 
@@ -185,7 +195,7 @@ final class CompletionList extends VBox {
         setVisible(false);
     }
 
-    private void take() {
+    private void insertSelected() {
         var chosen = list.getSelectionModel().getSelectedItem();
         var editor = area;
         hide();
@@ -193,10 +203,10 @@ final class CompletionList extends VBox {
             return;
         }
         int end = editor.getCaretPosition();
-        var called = editor.getText().startsWith("(", end);
-        var more = chosen.call() == Call.NONE || called ? "" : "()";
-        editor.replaceText(start, end, chosen.name() + more);
-        if (chosen.call() == Call.WITH_ARGUMENTS && !called) {
+        var hasParentheses = editor.getText().startsWith("(", end);
+        var parentheses = chosen.call() == Call.NONE || hasParentheses ? "" : "()";
+        editor.replaceText(prefixStart, end, chosen.name() + parentheses);
+        if (chosen.call() == Call.WITH_ARGUMENTS && !hasParentheses) {
             editor.moveTo(editor.getCaretPosition() - 1);
         }
         editor.requestFocus();

@@ -16,24 +16,24 @@ import java.util.stream.Stream;
 /// Detects changes to a model's dependencies outside the editor, such as jars and variant
 /// files.
 ///
-/// @param contents a hash of each file's size and modification time, or 0 if it is unreadable
-record DependencyFiles(Map<Path, Integer> contents) {
+/// @param stamps a hash of each file's size and modification time, or 0 if it is unreadable
+record DependencyFiles(Map<Path, Integer> stamps) {
 
     static final DependencyFiles NOTHING = new DependencyFiles(Map.of());
 
     DependencyFiles {
-        contents = Map.copyOf(contents);
+        stamps = Map.copyOf(stamps);
     }
 
     /// @param edited what the editor has, which is not looked at here
     /// @param sources what the model was compiled from
     static DependencyFiles of(String spec, List<FileSnapshot> edited, List<SourceFile> sources) {
         int colon = spec.lastIndexOf(':');
-        var named = path(spec).or(() -> path(spec.substring(0, Math.max(colon, 0))));
-        if (named.isEmpty()) {
+        var modelFile = path(spec).or(() -> path(spec.substring(0, Math.max(colon, 0))));
+        if (modelFile.isEmpty()) {
             return NOTHING;
         }
-        var bug =
+        var variantFile =
                 colon < 0
                         ? Optional.<Path>empty()
                         : path(
@@ -41,17 +41,18 @@ record DependencyFiles(Map<Path, Integer> contents) {
                                         + "."
                                         + spec.substring(colon + 1)
                                         + ".variant");
-        var known = edited.stream().map(FileSnapshot::name).toList();
+        var editedNames = edited.stream().map(FileSnapshot::name).toList();
         var files =
                 Stream.of(
-                                named.stream(),
-                                bug.stream(),
+                                modelFile.stream(),
+                                variantFile.stream(),
                                 sources.stream().flatMap(file -> path(file.name()).stream()))
                         .flatMap(all -> all)
-                        .filter(file -> Files.isRegularFile(file) && !known.contains("" + file))
+                        .filter(file ->
+                                Files.isRegularFile(file) && !editedNames.contains("" + file))
                         .distinct()
                         .toList();
-        return new DependencyFiles(contents(files));
+        return new DependencyFiles(stamps(files));
     }
 
     private static Optional<Path> path(String name) {
@@ -63,19 +64,19 @@ record DependencyFiles(Map<Path, Integer> contents) {
     }
 
     /// The same files, as they are now.
-    DependencyFiles now() {
-        return new DependencyFiles(contents(List.copyOf(contents.keySet())));
+    DependencyFiles refreshed() {
+        return new DependencyFiles(stamps(List.copyOf(stamps.keySet())));
     }
 
-    private static Map<Path, Integer> contents(List<Path> files) {
-        var contents = new LinkedHashMap<Path, Integer>();
+    private static Map<Path, Integer> stamps(List<Path> files) {
+        var stamps = new LinkedHashMap<Path, Integer>();
         for (var file : files) {
-            contents.put(file, content(file));
+            stamps.put(file, stamp(file));
         }
-        return contents;
+        return stamps;
     }
 
-    private static int content(Path file) {
+    private static int stamp(Path file) {
         try {
             return Objects.hash(Files.size(file), Files.getLastModifiedTime(file));
         } catch (IOException _) {

@@ -13,27 +13,27 @@ import java.util.Optional;
 /// A pending file write that applies only if no other program has changed the file.
 ///
 /// @param before the expected contents on disk, or empty if the file should not exist
-record Edit(OpenFile file, Optional<FileText> before, FileText now) {
+record Edit(OpenFile file, Optional<FileText> before, FileText after) {
 
     /// Writes all of them, or none when another program has changed a file since.
     ///
     /// @return what is there instead of what may be replaced; empty when everything was written
     static Map<OpenFile, FileSnapshot> write(List<Edit> edits) throws IOException {
-        var foreign = new LinkedHashMap<OpenFile, FileSnapshot>();
+        var conflicts = new LinkedHashMap<OpenFile, FileSnapshot>();
         var contents = new LinkedHashMap<Path, byte[]>();
         for (var edit : edits) {
             var path = Path.of(edit.file().name());
-            var there = FileSnapshot.read(path);
-            if (!there.text().equals(edit.before()) || !there.problem().isEmpty()) {
-                foreign.put(edit.file(), there);
+            var onDisk = FileSnapshot.read(path);
+            if (!onDisk.text().equals(edit.before()) || !onDisk.problem().isEmpty()) {
+                conflicts.put(edit.file(), onDisk);
             }
-            contents.put(path, edit.now().bytes());
+            contents.put(path, edit.after().bytes());
         }
-        if (foreign.isEmpty()) {
+        if (conflicts.isEmpty()) {
             for (var each : contents.entrySet()) {
                 WholeFile.write(each.getKey(), each.getValue());
             }
         }
-        return foreign;
+        return conflicts;
     }
 }

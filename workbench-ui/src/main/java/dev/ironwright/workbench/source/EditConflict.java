@@ -9,8 +9,8 @@ public sealed interface EditConflict {
     record Changed(FileText theirs) implements EditConflict {}
 
     /// The file was deleted or renamed.
-    record Gone() implements EditConflict {}
+    record Deleted() implements EditConflict {}
 
     /// The file is no longer readable.
-    record Unreadable(String why) implements EditConflict {}
+    record Unreadable(String reason) implements EditConflict {}
 }

@@ -21,12 +21,12 @@ import java.util.Optional;
 /// A bar above the editor that reports a conflicting external change and offers resolutions.
 final class EditConflictView extends VBox {
 
-    private static final int MOST_ROWS = 12;
+    private static final int MAX_ROWS = 12;
 
     private final SourceViewModel model;
     private final Runnable saveAs;
     private final TextArea difference = new TextArea();
-    private Subscription watching = Subscription.EMPTY;
+    private Subscription subscription = Subscription.EMPTY;
 
     /// @param saveAs saves the text of the editor under another name
     EditConflictView(SourceViewModel model, Runnable saveAs) {
@@ -37,61 +37,64 @@ final class EditConflictView extends VBox {
         difference.setEditable(false);
         difference.setId("clash-difference");
         difference.getStyleClass().add("difference");
-        model.fileProperty().subscribe(this::watch);
+        model.fileProperty().subscribe(this::observe);
     }
 
-    private void watch(Optional<OpenFile> shown) {
-        watching.unsubscribe();
+    private void observe(Optional<OpenFile> shown) {
+        subscription.unsubscribe();
         Panes.show(this, false);
-        watching =
-                shown.map(file -> file.clashProperty().subscribe(clash -> show(file, clash)))
+        subscription =
+                shown.map(file ->
+                                file.conflictProperty().subscribe(conflict -> show(file, conflict)))
                         .orElse(Subscription.EMPTY);
     }
 
-    private void show(OpenFile file, Optional<EditConflict> clash) {
-        Panes.show(this, clash.isPresent());
-        clash.ifPresent(now -> {
-            var text = new Label(words(file, now));
+    private void show(OpenFile file, Optional<EditConflict> conflict) {
+        Panes.show(this, conflict.isPresent());
+        conflict.ifPresent(current -> {
+            var text = new Label(describe(file, current));
             text.setWrapText(true);
             text.setMinHeight(USE_PREF_SIZE);
             HBox.setHgrow(text, Priority.ALWAYS);
             var line = new HBox(10, Icons.of(Feather.ALERT_TRIANGLE), text);
             line.setAlignment(Pos.CENTER_LEFT);
-            getChildren().setAll(line, answers(file, now));
+            getChildren().setAll(line, resolutionButtons(file, current));
         });
     }
 
-    private static String words(OpenFile file, EditConflict clash) {
-        return switch (clash) {
+    private static String describe(OpenFile file, EditConflict conflict) {
+        return switch (conflict) {
             case EditConflict.Changed _ ->
                     ("Another program changed %s while you were editing it. Choose a"
                                     + " version before saving or running.")
                             .formatted(file.shortName());
-            case EditConflict.Gone _ ->
+            case EditConflict.Deleted _ ->
                     "%s was deleted or renamed. Save it again to keep the editor's text."
                             .formatted(file.shortName());
-            case EditConflict.Unreadable(var why) ->
+            case EditConflict.Unreadable(var reason) ->
                     "%s is no longer readable (%s). Save your version under another name."
-                            .formatted(file.shortName(), why);
+                            .formatted(file.shortName(), reason);
         };
     }
 
-    private FlowPane answers(OpenFile file, EditConflict clash) {
-        var answers = new FlowPane(8, 6);
-        var other = button("save-mine-as", "Save mine under another name…", saveAs);
-        switch (clash) {
+    private FlowPane resolutionButtons(OpenFile file, EditConflict conflict) {
+        var resolutionButtons = new FlowPane(8, 6);
+        var saveElsewhere = button("save-mine-as", "Save mine under another name…", saveAs);
+        switch (conflict) {
             case EditConflict.Changed(var theirs) -> {
                 var show = button("show-difference", "Show the difference", () -> {});
-                show.setOnAction(_ -> differ(file, theirs.text()));
-                var mine = button("keep-mine", "Keep mine", () -> model.keepMine(file));
-                mine.setTooltip(Buttons.tooltip("The next save will overwrite the file on disk"));
-                var take = button("take-theirs", "Take theirs", () -> model.takeTheirs(file));
-                take.setTooltip(
+                show.setOnAction(_ -> toggleDiff(file, theirs.text()));
+                var keepMine = button("keep-mine", "Keep mine", () -> model.keepMine(file));
+                keepMine.setTooltip(
+                        Buttons.tooltip("The next save will overwrite the file on disk"));
+                var takeTheirs = button("take-theirs", "Take theirs", () -> model.takeTheirs(file));
+                takeTheirs.setTooltip(
                         Buttons.tooltip("Load the file from disk. Ctrl+Z restores your version."));
-                answers.getChildren().addAll(show, mine, take, other);
+                resolutionButtons.getChildren().addAll(show, keepMine, takeTheirs, saveElsewhere);
             }
-            case EditConflict.Gone _ ->
-                    answers.getChildren()
+            case EditConflict.Deleted _ ->
+                    resolutionButtons
+                            .getChildren()
                             .addAll(
                                     button(
                                             "write-again",
@@ -100,23 +103,23 @@ final class EditConflictView extends VBox {
                                                 model.keepMine(file);
                                                 model.save();
                                             }),
-                                    other);
-            case EditConflict.Unreadable _ -> answers.getChildren().add(other);
+                                    saveElsewhere);
+            case EditConflict.Unreadable _ -> resolutionButtons.getChildren().add(saveElsewhere);
         }
-        return answers;
+        return resolutionButtons;
     }
 
-    private void differ(OpenFile file, String theirs) {
+    private void toggleDiff(OpenFile file, String theirs) {
         if (!getChildren().remove(difference)) {
             var lines = LineDiff.of(theirs, file.textProperty().get());
             difference.setText("- on disk   + here\n\n" + lines);
-            difference.setPrefRowCount(Math.min(MOST_ROWS, 2 + (int) lines.lines().count()));
+            difference.setPrefRowCount(Math.min(MAX_ROWS, 2 + (int) lines.lines().count()));
             getChildren().add(difference);
         }
     }
 
-    private static Button button(String id, String words, Runnable action) {
-        var button = new Button(words);
+    private static Button button(String id, String text, Runnable action) {
+        var button = new Button(text);
         button.setId(id);
         button.getStyleClass().add("small");
         button.setOnAction(_ -> action.run());

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param problem the read error, or empty if the file was read or is missing
 record FileSnapshot(String name, Optional<FileText> text, String problem) {
 
-    private static final int MOST_FILES = 200;
+    private static final int MAX_FILES = 200;
 
     static FileSnapshot of(String name, String text) {
         return new FileSnapshot(name, Optional.of(FileText.of(text)), "");
@@ -29,23 +29,24 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         } catch (NoSuchFileException _) {
             return new FileSnapshot(file.toString(), Optional.empty(), "");
         } catch (IOException e) {
-            var why = e.getClass().getSimpleName().replace("Exception", "");
-            return new FileSnapshot(file.toString(), Optional.empty(), why + ": " + e.getMessage());
+            var reason = e.getClass().getSimpleName().replace("Exception", "");
+            return new FileSnapshot(
+                    file.toString(), Optional.empty(), reason + ": " + e.getMessage());
         }
     }
 
     /// The file itself, or the Java files in a folder and below it, as a model is made of them.
-    static List<FileSnapshot> in(Path home) throws IOException {
-        if (!Files.isDirectory(home)) {
-            return List.of(read(home));
+    static List<FileSnapshot> readAll(Path root) throws IOException {
+        if (!Files.isDirectory(root)) {
+            return List.of(read(root));
         }
-        var main = home.resolve("src/main/java");
-        var root = Files.isDirectory(main) ? main : home;
-        try (var all = Files.walk(root)) {
+        var main = root.resolve("src/main/java");
+        var sourceRoot = Files.isDirectory(main) ? main : root;
+        try (var paths = Files.walk(sourceRoot)) {
             var files =
-                    all.filter(file -> isJava(file) && !hidden(root.relativize(file)))
+                    paths.filter(file -> isJava(file) && !isHidden(sourceRoot.relativize(file)))
                             .sorted()
-                            .limit(MOST_FILES)
+                            .limit(MAX_FILES)
                             .toList();
             return new ArrayList<>(files.stream().map(FileSnapshot::read).toList());
         }
@@ -56,8 +57,8 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         return name.endsWith(".java") && !name.endsWith("-info.java") && Files.isRegularFile(path);
     }
 
-    private static boolean hidden(Path below) {
-        for (var part : below) {
+    private static boolean isHidden(Path relative) {
+        for (var part : relative) {
             if (part.toString().startsWith(".")) {
                 return true;
             }
@@ -65,7 +66,7 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         return false;
     }
 
-    boolean gone() {
+    boolean isMissing() {
         return text.isEmpty() && problem.isEmpty();
     }
 }

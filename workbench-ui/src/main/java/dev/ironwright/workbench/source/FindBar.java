@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 final class FindBar extends HBox {
 
     private final Supplier<CodeBox> code;
-    private final TextField other = new TextField();
-    private final HBox replacing;
+    private final TextField replacement = new TextField();
+    private final HBox replaceControls;
     private final TextField field = new TextField();
     private final Label result = new Label();
 
@@ -34,20 +34,21 @@ final class FindBar extends HBox {
         Panes.show(this, false);
         field.setPromptText("Find in this file");
         field.setId("find-text");
-        other.setPromptText("Replace with");
-        other.setId("replace-by");
-        other.setOnAction(_ -> replace());
-        HBox.setHgrow(other, Priority.ALWAYS);
-        var one = Buttons.link("Replace", this::replace);
-        var all = Buttons.link("Replace all", this::replaceAll);
-        all.setId("replace-all");
-        replacing = new HBox(4, other, one, all);
-        replacing.setAlignment(Pos.CENTER_LEFT);
-        HBox.setHgrow(replacing, Priority.ALWAYS);
+        replacement.setPromptText("Replace with");
+        replacement.setId("replace-by");
+        replacement.setOnAction(_ -> replace());
+        HBox.setHgrow(replacement, Priority.ALWAYS);
+        var replaceLink = Buttons.link("Replace", this::replace);
+        var replaceAllLink = Buttons.link("Replace all", this::replaceAll);
+        replaceAllLink.setId("replace-all");
+        replaceControls = new HBox(4, replacement, replaceLink, replaceAllLink);
+        replaceControls.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(replaceControls, Priority.ALWAYS);
         HBox.setHgrow(field, Priority.ALWAYS);
-        field.setOnAction(_ -> next());
+        field.setOnAction(_ -> findNext());
         // Not at once: an editor takes a while to make, and the window opens without one.
-        field.textProperty().addListener(_ -> from(code.get().area().getSelection().getStart()));
+        field.textProperty()
+                .addListener(_ -> findFrom(code.get().area().getSelection().getStart()));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
                 close();
@@ -60,16 +61,16 @@ final class FindBar extends HBox {
                 .addAll(
                         field,
                         result,
-                        Buttons.icon(Feather.ARROW_UP, "Previous", this::previous),
-                        Buttons.icon(Feather.ARROW_DOWN, "Next (Enter)", this::next),
-                        replacing,
+                        Buttons.icon(Feather.ARROW_UP, "Previous", this::findPrevious),
+                        Buttons.icon(Feather.ARROW_DOWN, "Next (Enter)", this::findNext),
+                        replaceControls,
                         Buttons.icon(Feather.X, "Close (Esc)", this::close));
     }
 
     /// @param replace true to ask also for what is to stand there instead
     void open(boolean replace) {
         Panes.show(this, true);
-        Panes.show(replacing, replace);
+        Panes.show(replaceControls, replace);
         var selected = code.get().area().getSelectedText();
         if (!selected.isEmpty() && !selected.contains("\n")) {
             field.setText(selected);
@@ -83,8 +84,8 @@ final class FindBar extends HBox {
         code.get().area().requestFocus();
     }
 
-    private void next() {
-        from(code.get().area().getSelection().getEnd());
+    private void findNext() {
+        findFrom(code.get().area().getSelection().getEnd());
     }
 
     /// Replaces what is selected when it was found, and goes on to the next.
@@ -92,39 +93,40 @@ final class FindBar extends HBox {
         var area = code.get().area();
         if (!field.getText().isEmpty()
                 && area.getSelectedText().equalsIgnoreCase(field.getText())) {
-            area.replaceSelection(other.getText());
+            area.replaceSelection(replacement.getText());
         }
-        next();
+        findNext();
     }
 
     private void replaceAll() {
         var area = code.get().area();
-        var wanted = field.getText();
-        if (!wanted.isEmpty()) {
+        var query = field.getText();
+        if (!query.isEmpty()) {
             var found =
                     Pattern.compile(
-                                    Pattern.quote(wanted),
+                                    Pattern.quote(query),
                                     Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                             .matcher(area.getText());
             long count = found.results().count();
-            code.get().change(found.replaceAll(Matcher.quoteReplacement(other.getText())));
+            code.get()
+                    .replaceText(found.replaceAll(Matcher.quoteReplacement(replacement.getText())));
             result.setText(count == 1 ? "1 replaced" : count + " replaced");
         }
     }
 
-    private void from(int start) {
+    private void findFrom(int start) {
         var text = code.get().area().getText().toLowerCase(Locale.ROOT);
-        var wanted = field.getText().toLowerCase(Locale.ROOT);
-        int found = wanted.isEmpty() ? -1 : text.indexOf(wanted, start);
-        select(found < 0 && !wanted.isEmpty() ? text.indexOf(wanted) : found, wanted.length());
+        var query = field.getText().toLowerCase(Locale.ROOT);
+        int found = query.isEmpty() ? -1 : text.indexOf(query, start);
+        select(found < 0 && !query.isEmpty() ? text.indexOf(query) : found, query.length());
     }
 
-    private void previous() {
+    private void findPrevious() {
         var text = code.get().area().getText().toLowerCase(Locale.ROOT);
-        var wanted = field.getText().toLowerCase(Locale.ROOT);
+        var query = field.getText().toLowerCase(Locale.ROOT);
         int before = code.get().area().getSelection().getStart() - 1;
-        int found = wanted.isEmpty() || before < 0 ? -1 : text.lastIndexOf(wanted, before);
-        select(found < 0 && !wanted.isEmpty() ? text.lastIndexOf(wanted) : found, wanted.length());
+        int found = query.isEmpty() || before < 0 ? -1 : text.lastIndexOf(query, before);
+        select(found < 0 && !query.isEmpty() ? text.lastIndexOf(query) : found, query.length());
     }
 
     private void select(int found, int length) {

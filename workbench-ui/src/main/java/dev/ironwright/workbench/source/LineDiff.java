@@ -7,20 +7,20 @@ import java.util.List;
 /// Computes a line-based diff of two texts, with two lines of context.
 final class LineDiff {
 
-    private static final int AROUND = 2;
+    private static final int CONTEXT_LINES = 2;
 
     /// Beyond this many pairs of lines, what differs is shown as one block.
-    private static final long MOST = 4_000_000;
+    private static final long MAX_LINE_PAIRS = 4_000_000;
 
     private LineDiff() {}
 
     /// Lines that begin with `-` are only in the first text, those with `+` only in the second.
     static String of(String first, String second) {
-        var lines = lines(first.split("\n", -1), second.split("\n", -1));
+        var lines = diff(first.split("\n", -1), second.split("\n", -1));
         var shown = new ArrayList<String>();
         int last = -1;
         for (int i = 0; i < lines.size(); i++) {
-            if (near(lines, i)) {
+            if (isNearChange(lines, i)) {
                 if (i > last + 1) {
                     shown.add("…");
                 }
@@ -31,38 +31,39 @@ final class LineDiff {
         return String.join("\n", shown);
     }
 
-    private static boolean near(List<String> lines, int place) {
-        int end = Math.min(lines.size(), place + AROUND + 1);
-        return lines.subList(Math.max(0, place - AROUND), end).stream()
+    private static boolean isNearChange(List<String> lines, int index) {
+        int end = Math.min(lines.size(), index + CONTEXT_LINES + 1);
+        return lines.subList(Math.max(0, index - CONTEXT_LINES), end).stream()
                 .anyMatch(line -> !line.startsWith(" "));
     }
 
-    private static List<String> lines(String[] first, String[] second) {
+    private static List<String> diff(String[] first, String[] second) {
         var lines = new ArrayList<String>();
-        int head = 0;
-        int most = Math.min(first.length, second.length);
-        while (head < most && first[head].equals(second[head])) {
-            lines.add("  " + first[head++]);
+        int prefix = 0;
+        int maxCommon = Math.min(first.length, second.length);
+        while (prefix < maxCommon && first[prefix].equals(second[prefix])) {
+            lines.add("  " + first[prefix++]);
         }
         int i = first.length;
         int j = second.length;
-        var tail = new ArrayList<String>();
-        while (i > head && j > head && first[i - 1].equals(second[j - 1])) {
-            tail.add("  " + first[--i]);
+        var suffix = new ArrayList<String>();
+        while (i > prefix && j > prefix && first[i - 1].equals(second[j - 1])) {
+            suffix.add("  " + first[--i]);
             j--;
         }
-        lines.addAll(between(first, second, head, i, j));
-        Collections.reverse(tail);
-        lines.addAll(tail);
+        lines.addAll(diffRange(first, second, prefix, i, j));
+        Collections.reverse(suffix);
+        lines.addAll(suffix);
         return lines;
     }
 
     /// By the longest common subsequence of the lines from `from` to the two ends.
-    private static List<String> between(String[] first, String[] second, int from, int i, int j) {
-        var common = new int[i - from + 1][j - from + 1];
-        boolean small = (long) (i - from) * (j - from) <= MOST;
-        for (int a = i - from - 1; small && a >= 0; a--) {
-            for (int b = j - from - 1; b >= 0; b--) {
+    private static List<String> diffRange(
+            String[] first, String[] second, int from, int firstEnd, int secondEnd) {
+        var common = new int[firstEnd - from + 1][secondEnd - from + 1];
+        boolean small = (long) (firstEnd - from) * (secondEnd - from) <= MAX_LINE_PAIRS;
+        for (int a = firstEnd - from - 1; small && a >= 0; a--) {
+            for (int b = secondEnd - from - 1; b >= 0; b--) {
                 common[a][b] =
                         first[from + a].equals(second[from + b])
                                 ? common[a + 1][b + 1] + 1
@@ -72,12 +73,12 @@ final class LineDiff {
         var lines = new ArrayList<String>();
         int a = 0;
         int b = 0;
-        while (a < i - from || b < j - from) {
-            boolean both = small && a < i - from && b < j - from;
+        while (a < firstEnd - from || b < secondEnd - from) {
+            boolean both = small && a < firstEnd - from && b < secondEnd - from;
             if (both && first[from + a].equals(second[from + b])) {
                 lines.add("  " + first[from + a++]);
                 b++;
-            } else if (a < i - from && (!both || common[a + 1][b] >= common[a][b + 1])) {
+            } else if (a < firstEnd - from && (!both || common[a + 1][b] >= common[a][b + 1])) {
                 lines.add("- " + first[from + a++]);
             } else {
                 lines.add("+ " + second[from + b++]);

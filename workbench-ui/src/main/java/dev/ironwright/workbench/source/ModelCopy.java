@@ -14,20 +14,20 @@ public final class ModelCopy {
     /// The texts of a copy: one file, or a folder with the same files below it.
     public static Map<Path, String> of(List<OpenFile> files, Path target) {
         if (files.size() == 1) {
-            return Map.of(target, files.getFirst().copy());
+            return Map.of(target, files.getFirst().textForCopy());
         }
-        var root = root(files.stream().map(file -> Path.of(file.name())).toList());
+        var root = commonParent(files.stream().map(file -> Path.of(file.name())).toList());
         var copies = new LinkedHashMap<Path, String>();
         for (var file : files) {
             var name = Path.of(file.name());
-            var below = root.map(folder -> folder.relativize(name)).orElse(name);
-            copies.put(target.resolve(below.toString()), file.copy());
+            var relative = root.map(folder -> folder.relativize(name)).orElse(name);
+            copies.put(target.resolve(relative.toString()), file.textForCopy());
         }
         return copies;
     }
 
     /// The innermost folder that holds all of them.
-    private static Optional<Path> root(List<Path> names) {
+    private static Optional<Path> commonParent(List<Path> names) {
         var root = Optional.ofNullable(names.getFirst().getParent());
         while (root.isPresent()) {
             var folder = root.get();

@@ -19,10 +19,10 @@ import java.util.function.Supplier;
 
 /// The result of loading and compiling a model.
 ///
-/// @param home the file or folder to save to, or empty for a read-only model
+/// @param saveLocation the file or folder to save to, or empty for a read-only model
 /// @param dependencies other files to watch for changes
 record ModelLoadResult(
-        Optional<Path> home,
+        Optional<Path> saveLocation,
         List<FileSnapshot> files,
         DependencyFiles dependencies,
         ModelState state,
@@ -35,38 +35,43 @@ record ModelLoadResult(
 
     /// Opens a model by what names it. Its text is there even when it does not compile.
     static ModelLoadResult of(String spec, Supplier<Loaded> load) throws IOException {
-        var home = home(spec);
+        var saveLocation = saveLocation(spec);
         // Read before it is compiled: what is changed meanwhile is noticed when one looks next.
-        var files = home.isPresent() ? FileSnapshot.in(home.get()) : List.<FileSnapshot>of();
+        var files =
+                saveLocation.isPresent()
+                        ? FileSnapshot.readAll(saveLocation.get())
+                        : List.<FileSnapshot>of();
         var before = DependencyFiles.of(spec, files, List.of());
         try {
             var model = load.get();
-            var texts = home.isPresent() ? files : texts(model);
+            var snapshots = saveLocation.isPresent() ? files : snapshots(model);
             var dependencies = DependencyFiles.of(spec, files, model.sources().files());
             var state = new ModelState.Ready(model);
-            return new ModelLoadResult(home, texts, dependencies, state, Problem.warnings(model));
+            return new ModelLoadResult(
+                    saveLocation, snapshots, dependencies, state, Problem.warnings(model));
         } catch (LoadException e) {
             var problems =
                     e.diagnostics().stream().map(d -> Problem.of(Severity.ERROR, d)).toList();
             // The errors may be in other files of the project, whose repair must trigger a reload.
-            var broken = e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
-            var watched = new HashMap<>(DependencyFiles.of(spec, files, broken).contents());
-            watched.putAll(before.contents());
+            var filesWithErrors =
+                    e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
+            var visible = new HashMap<>(DependencyFiles.of(spec, files, filesWithErrors).stamps());
+            visible.putAll(before.stamps());
             return new ModelLoadResult(
-                    home,
+                    saveLocation,
                     files,
-                    new DependencyFiles(watched),
-                    new ModelState.Broken(words(e)),
+                    new DependencyFiles(visible),
+                    new ModelState.Broken(message(e)),
                     problems);
         } catch (MistakeException e) {
             var sources = files.stream().flatMap(file -> source(file).stream()).toList();
             var problems = Loader.mistakes(e).stream().map(m -> Problem.of(m, sources)).toList();
             return new ModelLoadResult(
-                    home, files, before, new ModelState.Broken(words(e)), problems);
+                    saveLocation, files, before, new ModelState.Broken(message(e)), problems);
         }
     }
 
-    private static List<FileSnapshot> texts(Loaded model) {
+    private static List<FileSnapshot> snapshots(Loaded model) {
         return model.sources().files().stream()
                 .map(file -> FileSnapshot.of(file.name(), file.text()))
                 .toList();
@@ -76,12 +81,12 @@ record ModelLoadResult(
         return file.text().map(text -> new SourceFile(file.name(), text.text()));
     }
 
-    private static String words(RuntimeException e) {
+    private static String message(RuntimeException e) {
         return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
     /// The Java file or the folder that a spec names; a variant of a file is not saved there.
-    private static Optional<Path> home(String spec) {
+    private static Optional<Path> saveLocation(String spec) {
         try {
             var path = Path.of(spec);
             var writable = Files.isDirectory(path) || spec.endsWith(".java");

@@ -18,12 +18,12 @@ public final class OpenFile {
     private final String name;
     private final StringProperty text;
     private final ReadOnlyStringWrapper saved;
-    private final ReadOnlyObjectWrapper<Optional<EditConflict>> clash =
+    private final ReadOnlyObjectWrapper<Optional<EditConflict>> conflict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private FileText disk;
 
     /// True when the user knows that the file is gone, and wants it back.
-    private boolean absent;
+    private boolean recreateOnSave;
 
     OpenFile(String name, FileText disk) {
         this.name = name;
@@ -52,13 +52,13 @@ public final class OpenFile {
     }
 
     /// What the user has to decide before this file can be saved; empty when that is nothing.
-    public ReadOnlyObjectProperty<Optional<EditConflict>> clashProperty() {
-        return clash.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<EditConflict>> conflictProperty() {
+        return conflict.getReadOnlyProperty();
     }
 
     /// True when the editor has a text that the disk has not.
     public boolean dirty() {
-        return absent || clash.get().isPresent() || !text.get().equals(saved.get());
+        return recreateOnSave || conflict.get().isPresent() || !text.get().equals(saved.get());
     }
 
     /// What is on disk, as far as the window knows.
@@ -74,20 +74,23 @@ public final class OpenFile {
     }
 
     /// What a copy holds, with the same ends of lines.
-    public String copy() {
-        return disk.with(text.get()).raw();
+    public String textForCopy() {
+        return disk.withText(text.get()).raw();
     }
 
     /// What saving writes now.
-    Edit edit() {
-        return new Edit(this, absent ? Optional.empty() : Optional.of(disk), disk.with(text.get()));
+    Edit pendingEdit() {
+        return new Edit(
+                this,
+                recreateOnSave ? Optional.empty() : Optional.of(disk),
+                disk.withText(text.get()));
     }
 
     /// Notes what was written.
-    void saved(FileText written) {
+    void markSaved(FileText written) {
         disk = written;
-        absent = false;
-        clash.set(Optional.empty());
+        recreateOnSave = false;
+        conflict.set(Optional.empty());
         saved.set(written.text());
     }
 
@@ -95,53 +98,53 @@ public final class OpenFile {
     /// what is to become of it is a question.
     ///
     /// @return true when what is on disk is another text than before
-    boolean meet(FileSnapshot now) {
-        if (absent && now.gone()) {
+    boolean syncWithDisk(FileSnapshot onDisk) {
+        if (recreateOnSave && onDisk.isMissing()) {
             return false;
         }
-        absent = false;
-        if (now.text().isEmpty()) {
-            var before = clash.get();
+        recreateOnSave = false;
+        if (onDisk.text().isEmpty()) {
+            var before = conflict.get();
             var found =
-                    now.gone()
-                            ? new EditConflict.Gone()
-                            : new EditConflict.Unreadable(now.problem());
-            clash.set(Optional.of(found));
+                    onDisk.isMissing()
+                            ? new EditConflict.Deleted()
+                            : new EditConflict.Unreadable(onDisk.problem());
+            conflict.set(Optional.of(found));
             return before.filter(found::equals).isEmpty();
         }
-        var theirs = now.text().get();
+        var theirs = onDisk.text().get();
         if (theirs.equals(disk)) {
-            clash.set(Optional.empty());
+            conflict.set(Optional.empty());
             return false;
         }
         var edited = !text.get().equals(saved.get()) && !text.get().equals(theirs.text());
         if (edited) {
             var found = Optional.<EditConflict>of(new EditConflict.Changed(theirs));
-            var news = !clash.get().equals(found);
-            clash.set(found);
-            return news;
+            var isNew = !conflict.get().equals(found);
+            conflict.set(found);
+            return isNew;
         }
-        take(theirs);
+        loadFromDisk(theirs);
         return true;
     }
 
     /// Gives up the text of the editor for the one on disk.
-    void take(FileText theirs) {
+    void loadFromDisk(FileText theirs) {
         disk = theirs;
-        clash.set(Optional.empty());
+        conflict.set(Optional.empty());
         saved.set(theirs.text());
         text.set(theirs.text());
     }
 
     /// Keeps the text of the editor: saving writes it over what is on disk now.
     void keepMine() {
-        clash.get()
-                .ifPresent(now -> {
-                    switch (now) {
-                        case EditConflict.Changed(var theirs) -> saved(theirs);
-                        case EditConflict.Gone _ -> {
-                            absent = true;
-                            clash.set(Optional.empty());
+        conflict.get()
+                .ifPresent(current -> {
+                    switch (current) {
+                        case EditConflict.Changed(var theirs) -> markSaved(theirs);
+                        case EditConflict.Deleted _ -> {
+                            recreateOnSave = true;
+                            conflict.set(Optional.empty());
                         }
                         case EditConflict.Unreadable _ -> {}
                     }
@@ -149,15 +152,15 @@ public final class OpenFile {
     }
 
     void takeTheirs() {
-        if (clash.get().orElse(null) instanceof EditConflict.Changed(var theirs)) {
-            take(theirs);
+        if (conflict.get().orElse(null) instanceof EditConflict.Changed(var theirs)) {
+            loadFromDisk(theirs);
         }
     }
 
     /// Gives up what was edited.
     void discard() {
-        absent = false;
-        clash.set(Optional.empty());
+        recreateOnSave = false;
+        conflict.set(Optional.empty());
         text.set(saved.get());
     }
 }

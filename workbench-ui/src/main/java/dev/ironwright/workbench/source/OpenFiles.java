@@ -23,7 +23,7 @@ final class OpenFiles {
     private final ObjectProperty<Optional<OpenFile>> shown =
             new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyBooleanWrapper dirty = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyObjectWrapper<Optional<OpenFile>> clashing =
+    private final ReadOnlyObjectWrapper<Optional<OpenFile>> conflictingFile =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
     ReadOnlyObjectProperty<List<OpenFile>> allProperty() {
@@ -41,20 +41,20 @@ final class OpenFiles {
     }
 
     /// The first for which the user has to decide between two texts.
-    ReadOnlyObjectProperty<Optional<OpenFile>> clashingProperty() {
-        return clashing.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Optional<OpenFile>> conflictingFileProperty() {
+        return conflictingFile.getReadOnlyProperty();
     }
 
     /// Opens these in place of what was open.
     void open(List<FileSnapshot> found) {
-        hold(found.stream().flatMap(each -> opened(each).stream()).toList());
+        setFiles(found.stream().flatMap(each -> toOpenFile(each).stream()).toList());
         shown.set(all.get().stream().findFirst());
     }
 
     /// Shows the file for which the user has to decide; false when there is none.
-    boolean showClash() {
-        clashing.get().ifPresent(file -> shown.set(Optional.of(file)));
-        return clashing.get().isPresent();
+    boolean showConflict() {
+        conflictingFile.get().ifPresent(file -> shown.set(Optional.of(file)));
+        return conflictingFile.get().isPresent();
     }
 
     void show(String name) {
@@ -64,80 +64,82 @@ final class OpenFiles {
                 .ifPresent(each -> shown.set(Optional.of(each)));
     }
 
-    void letGo(OpenFile gone) {
-        hold(all.get().stream().filter(each -> each != gone).toList());
+    void closeFile(OpenFile file) {
+        setFiles(all.get().stream().filter(each -> each != file).toList());
         shown.set(all.get().stream().findFirst());
     }
 
-    private static Optional<OpenFile> opened(FileSnapshot found) {
+    private static Optional<OpenFile> toOpenFile(FileSnapshot found) {
         return found.text().map(text -> new OpenFile(found.name(), text));
     }
 
-    private void hold(List<OpenFile> open) {
+    private void setFiles(List<OpenFile> open) {
         var before = all.get();
         all.set(List.copyOf(open));
         for (var each : open) {
             if (!before.contains(each)) {
-                each.textProperty().subscribe(this::judge);
-                each.savedProperty().subscribe(this::judge);
-                each.clashProperty().subscribe(this::judge);
+                each.textProperty().subscribe(this::updateStatus);
+                each.savedProperty().subscribe(this::updateStatus);
+                each.conflictProperty().subscribe(this::updateStatus);
             }
         }
-        judge();
+        updateStatus();
     }
 
     /// Compares what is open with what is on disk; true when a text on disk is another one.
-    boolean meet(List<FileSnapshot> now) {
-        var there = new LinkedHashMap<String, FileSnapshot>();
-        now.forEach(each -> there.put(each.name(), each));
-        var trouble = now.size() == 1 ? now.getFirst().problem() : "";
-        boolean some = now.stream().anyMatch(each -> each.text().isPresent());
+    boolean syncWithDisk(List<FileSnapshot> snapshots) {
+        var onDisk = new LinkedHashMap<String, FileSnapshot>();
+        snapshots.forEach(each -> onDisk.put(each.name(), each));
+        var readError = snapshots.size() == 1 ? snapshots.getFirst().problem() : "";
+        boolean anyReadable = snapshots.stream().anyMatch(each -> each.text().isPresent());
         boolean changed = false;
         var open = new ArrayList<OpenFile>();
         for (var each : all.get()) {
             var found =
-                    Optional.ofNullable(there.remove(each.name()))
-                            .orElse(new FileSnapshot(each.name(), Optional.empty(), trouble));
+                    Optional.ofNullable(onDisk.remove(each.name()))
+                            .orElse(new FileSnapshot(each.name(), Optional.empty(), readError));
             // Of several files, one that was deleted and not edited goes from the editor as well.
-            boolean left = found.gone() && some && !each.dirty();
-            changed |= left || each.meet(found);
-            if (!left) {
+            boolean removed = found.isMissing() && anyReadable && !each.dirty();
+            changed |= removed || each.syncWithDisk(found);
+            if (!removed) {
                 open.add(each);
             }
         }
-        there.values().forEach(each -> opened(each).ifPresent(open::add));
+        onDisk.values().forEach(each -> toOpenFile(each).ifPresent(open::add));
         open.sort(Comparator.comparing(each -> Path.of(each.name())));
         if (!open.equals(all.get())) {
             changed = true;
-            hold(open);
+            setFiles(open);
             if (shown.get().filter(open::contains).isEmpty()) {
                 shown.set(open.stream().findFirst());
             }
         }
-        judge();
+        updateStatus();
         return changed;
     }
 
     /// Brings back text that was not saved when the window ended. Where the disk has changed since,
     /// looking there makes it a question.
-    void recover(Unsaved.Text lost) {
-        var there = all.get().stream().filter(each -> each.name().equals(lost.file())).findFirst();
+    void recover(Unsaved.Text backup) {
+        var existing =
+                all.get().stream().filter(each -> each.name().equals(backup.file())).findFirst();
         var file =
-                there.orElseGet(() -> {
-                    var made = new OpenFile(lost.file(), lost.disk());
-                    var more = new ArrayList<>(all.get());
-                    more.add(made);
-                    hold(more);
-                    return made;
+                existing.orElseGet(() -> {
+                    var created = new OpenFile(backup.file(), backup.disk());
+                    var extended = new ArrayList<>(all.get());
+                    extended.add(created);
+                    setFiles(extended);
+                    return created;
                 });
-        file.recover(lost.disk(), lost.text());
+        file.recover(backup.disk(), backup.text());
         shown.set(Optional.of(file));
-        judge();
+        updateStatus();
     }
 
-    void judge() {
+    void updateStatus() {
         var open = all.get();
-        clashing.set(open.stream().filter(it -> it.clashProperty().get().isPresent()).findFirst());
+        conflictingFile.set(
+                open.stream().filter(it -> it.conflictProperty().get().isPresent()).findFirst());
         dirty.set(open.stream().anyMatch(OpenFile::dirty));
     }
 }

@@ -39,8 +39,8 @@ public record Problem(Severity severity, String file, int line, int column, Stri
     }
 
     /// A modeller's mistake, at the line it names or else where its class is declared.
-    static Problem of(Mistake mistake, List<SourceFile> files) {
-        var type = mistake.site().type();
+    static Problem of(Mistake error, List<SourceFile> files) {
+        var type = error.site().type();
         var outermost = type.substring(type.lastIndexOf('.') + 1).replaceAll("\\$.*", "");
         var file =
                 files.stream()
@@ -48,19 +48,19 @@ public record Problem(Severity severity, String file, int line, int column, Stri
                         .findFirst()
                         .or(() -> files.stream().findFirst());
         var line =
-                mistake.site().line() > 0
-                        ? mistake.site().line()
-                        : file.map(each -> declaration(each, type)).orElse(0);
+                error.site().line() > 0
+                        ? error.site().line()
+                        : file.map(each -> declarationLine(each, type)).orElse(0);
         return new Problem(
                 Severity.ERROR,
                 file.map(SourceFile::name).orElse(outermost + ".java"),
                 line,
                 0,
-                mistake.what() + ". " + mistake.usualCause());
+                error.what() + ". " + error.usualCause());
     }
 
     /// The line that declares the innermost class of a binary name; 0 when none does.
-    private static int declaration(SourceFile file, String type) {
+    private static int declarationLine(SourceFile file, String type) {
         var simple = type.substring(Math.max(type.lastIndexOf('$'), type.lastIndexOf('.')) + 1);
         var declares =
                 Pattern.compile(
@@ -79,11 +79,11 @@ public record Problem(Severity severity, String file, int line, int column, Stri
     }
 
     /// `Paxos.java:12:5`, as far as the place is known.
-    public String place() {
-        var place = new StringBuilder(fileName(file));
-        Optional.of(line).filter(n -> n > 0).ifPresent(n -> place.append(':').append(n));
-        Optional.of(column).filter(n -> n > 0).ifPresent(n -> place.append(':').append(n));
-        return place.toString();
+    public String location() {
+        var location = new StringBuilder(fileName(file));
+        Optional.of(line).filter(n -> n > 0).ifPresent(n -> location.append(':').append(n));
+        Optional.of(column).filter(n -> n > 0).ifPresent(n -> location.append(':').append(n));
+        return location.toString();
     }
 
     static String fileName(String path) {

@@ -27,8 +27,8 @@ final class ProblemsView extends VBox {
         void to(String file, int line, int column);
     }
 
-    private static final double LINE = 30;
-    private static final int MOST_LINES = 5;
+    private static final double ROW_HEIGHT = 30;
+    private static final int MAX_LINES = 5;
 
     private final ListView<Problem> list = new ListView<>();
     private final Label count = Panes.heading("Problems");
@@ -40,27 +40,27 @@ final class ProblemsView extends VBox {
         getStyleClass().add("problems");
         setMinHeight(USE_PREF_SIZE);
         setMaxHeight(USE_PREF_SIZE);
-        var head = new HBox(count);
-        head.getStyleClass().add("pane-head");
-        head.setAlignment(Pos.CENTER_LEFT);
+        var header = new HBox(count);
+        header.getStyleClass().add("pane-head");
+        header.setAlignment(Pos.CENTER_LEFT);
         reason.getStyleClass().add("problems-reason");
         reason.setWrapText(true);
         reason.setMinHeight(USE_PREF_SIZE);
         list.getStyleClass().add("problems-list");
-        list.setFixedCellSize(LINE);
+        list.setFixedCellSize(ROW_HEIGHT);
         list.setCellFactory(_ -> new Cell());
-        list.setOnMouseClicked(_ -> go());
+        list.setOnMouseClicked(_ -> jumpToSelected());
         list.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                go();
+                jumpToSelected();
             }
         });
-        getChildren().addAll(head, reason, list);
+        getChildren().addAll(header, reason, list);
         model.problemsProperty().subscribe(problems -> show(problems, model.stateProperty().get()));
         model.stateProperty().subscribe(state -> show(model.problemsProperty().get(), state));
     }
 
-    private void go() {
+    private void jumpToSelected() {
         var problem = list.getSelectionModel().getSelectedItem();
         if (problem != null) {
             jump.to(problem.file(), problem.line(), problem.column());
@@ -68,13 +68,14 @@ final class ProblemsView extends VBox {
     }
 
     private void show(List<Problem> problems, ModelState state) {
-        var broken = state instanceof ModelState.Broken(var why) && problems.isEmpty() ? why : "";
-        reason.setText(broken);
-        Panes.show(reason, !broken.isEmpty());
+        var loadError =
+                state instanceof ModelState.Broken(var why) && problems.isEmpty() ? why : "";
+        reason.setText(loadError);
+        Panes.show(reason, !loadError.isEmpty());
         Panes.show(list, !problems.isEmpty());
-        Panes.show(this, !problems.isEmpty() || !broken.isEmpty());
+        Panes.show(this, !problems.isEmpty() || !loadError.isEmpty());
         list.getItems().setAll(problems);
-        list.setPrefHeight(LINE * Math.min(problems.size(), MOST_LINES) + 2);
+        list.setPrefHeight(ROW_HEIGHT * Math.min(problems.size(), MAX_LINES) + 2);
         count.setText(problems.isEmpty() ? "Problem" : "Problems (" + problems.size() + ")");
     }
 
@@ -93,13 +94,13 @@ final class ProblemsView extends VBox {
         }
 
         private static HBox line(Problem problem) {
-            var place = new Label(problem.place());
-            place.getStyleClass().add("problem-place");
-            place.setMinWidth(USE_PREF_SIZE);
+            var location = new Label(problem.location());
+            location.getStyleClass().add("problem-place");
+            location.setMinWidth(USE_PREF_SIZE);
             var error = problem.severity() == Severity.ERROR;
             var icon = Icons.of(error ? Feather.X_CIRCLE : Feather.ALERT_TRIANGLE);
             icon.getStyleClass().add(error ? "icon-bad" : "icon-caution");
-            var line = new HBox(8, icon, place, new Label(problem.message().replace('\n', ' ')));
+            var line = new HBox(8, icon, location, new Label(problem.message().replace('\n', ' ')));
             line.setAlignment(Pos.CENTER_LEFT);
             return line;
         }

@@ -22,7 +22,7 @@ final class RenameBar extends HBox {
     private final Label problem = new Label();
     private @Nullable CodeArea area;
     private @Nullable OpenFile file;
-    private int place;
+    private int caret;
 
     RenameBar(SourceViewModel model) {
         this.model = model;
@@ -51,20 +51,20 @@ final class RenameBar extends HBox {
                         Buttons.icon(Feather.X, "Close (Esc)", this::close));
     }
 
-    void open(CodeArea editor, OpenFile of) {
+    void open(CodeArea editor, OpenFile target) {
         area = editor;
-        file = of;
-        place = editor.getCaretPosition();
-        field.setText(wordAt(editor.getText(), place));
+        file = target;
+        caret = editor.getCaretPosition();
+        field.setText(wordAt(editor.getText(), caret));
         problem.setText("");
         Panes.show(this, true);
         field.requestFocus();
         field.selectAll();
     }
 
-    private static String wordAt(String text, int place) {
-        int start = place;
-        int end = place;
+    private static String wordAt(String text, int caret) {
+        int start = caret;
+        int end = caret;
         while (start > 0 && Character.isJavaIdentifierPart(text.charAt(start - 1))) {
             start--;
         }
@@ -75,11 +75,11 @@ final class RenameBar extends HBox {
     }
 
     private void rename() {
-        var of = file;
-        if (of != null) {
+        var target = file;
+        if (target != null) {
             problem.setText("…");
             model.assistance()
-                    .rename(of, place, field.getText().strip(), this::close, problem::setText);
+                    .rename(target, caret, field.getText().strip(), this::close, problem::setText);
         }
     }
 

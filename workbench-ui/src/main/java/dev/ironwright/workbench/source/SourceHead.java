@@ -22,7 +22,7 @@ final class SourceHead extends HBox {
 
     private final SourceViewModel model;
     private final Label name = new Label();
-    private final Label changed = new Label("edited");
+    private final Label editedBadge = new Label("edited");
     private final ComboBox<OpenFile> choice = new ComboBox<>();
 
     SourceHead(SourceViewModel model, Runnable saveCopy) {
@@ -30,8 +30,8 @@ final class SourceHead extends HBox {
         getStyleClass().add("pane-head");
         setAlignment(Pos.CENTER_LEFT);
         name.getStyleClass().add("file-name");
-        changed.getStyleClass().add("badge-changed");
-        Buttons.explain(changed, "Not saved yet: Ctrl+S saves and compiles.");
+        editedBadge.getStyleClass().add("badge-changed");
+        Buttons.setHelp(editedBadge, "Not saved yet: Ctrl+S saves and compiles.");
         var readOnly = new Label("Read only", Icons.of(Feather.LOCK));
         readOnly.getStyleClass().add("badge-quiet");
         readOnly.setMinWidth(USE_PREF_SIZE);
@@ -40,20 +40,22 @@ final class SourceHead extends HBox {
         var status = new Label();
         status.getStyleClass().add("badge-quiet");
         status.textProperty().bind(model.stateProperty().map(SourceHead::status));
-        Buttons.explain(choice, "Select the file to edit");
+        Buttons.setHelp(choice, "Select the file to edit");
         prepareChoice();
-        model.filesProperty().subscribe(this::offer);
+        model.filesProperty().subscribe(this::showFiles);
         model.fileProperty().subscribe(this::show);
-        model.dirtyProperty().subscribe(dirty -> Panes.show(changed, dirty));
-        model.homeProperty().subscribe(_ -> lock(readOnly, copy));
-        model.filesProperty().subscribe(_ -> lock(readOnly, copy));
-        Panes.addWhenShown(this, name, choice, changed, status, Panes.spacer(), readOnly, copy);
+        model.dirtyProperty().subscribe(dirty -> Panes.show(editedBadge, dirty));
+        model.saveLocationProperty().subscribe(_ -> updateReadOnly(readOnly, copy));
+        model.filesProperty().subscribe(_ -> updateReadOnly(readOnly, copy));
+        Panes.addWhenShown(this, name, choice, editedBadge, status, Panes.spacer(), readOnly, copy);
     }
 
-    private void lock(Label readOnly, Node copy) {
-        var locked = model.homeProperty().get().isEmpty() && !model.filesProperty().get().isEmpty();
-        Panes.show(readOnly, locked);
-        Panes.show(copy, locked);
+    private void updateReadOnly(Label readOnly, Node copy) {
+        var isReadOnly =
+                model.saveLocationProperty().get().isEmpty()
+                        && !model.filesProperty().get().isEmpty();
+        Panes.show(readOnly, isReadOnly);
+        Panes.show(copy, isReadOnly);
     }
 
     private static String status(ModelState state) {
@@ -82,7 +84,7 @@ final class SourceHead extends HBox {
                         Optional.ofNullable(picked).ifPresent(file -> model.show(file.name())));
     }
 
-    private void offer(List<OpenFile> files) {
+    private void showFiles(List<OpenFile> files) {
         choice.getItems().setAll(files);
         Panes.show(choice, files.size() > 1);
         Panes.show(name, files.size() <= 1);

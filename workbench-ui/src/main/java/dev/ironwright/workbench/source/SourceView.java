@@ -28,45 +28,45 @@ public final class SourceView extends VBox {
     private final Map<OpenFile, CodeBox> boxes = new HashMap<>();
     private Optional<OpenFile> shown = Optional.empty();
     private final Supplier<FindBar> find =
-            Suppliers.memoize(() -> aboveText(new FindBar(this::code)));
+            Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
     private final Supplier<RenameBar> rename;
     private final CompletionList completions;
-    private final Label story = new Label();
+    private final Label variantDescription = new Label();
     private final StackPane editor = new StackPane();
     private final StackPane body = new StackPane();
 
     /// @param saveCopy saves a copy of the model and opens it
-    /// @param saveMine saves the shown text elsewhere, because another program has changed the file
-    public SourceView(SourceViewModel model, Runnable saveCopy, Runnable saveMine) {
+    /// @param saveEditorVersion saves the shown text elsewhere, because another program has changed the file
+    public SourceView(SourceViewModel model, Runnable saveCopy, Runnable saveEditorVersion) {
         this.model = model;
-        rename = Suppliers.memoize(() -> aboveText(new RenameBar(model)));
+        rename = Suppliers.memoize(() -> insertAboveEditor(new RenameBar(model)));
         completions = new CompletionList(model);
         getStyleClass().add("source");
-        story.setWrapText(true);
-        story.setMaxWidth(Double.MAX_VALUE);
-        story.setMinHeight(USE_PREF_SIZE);
-        story.getStyleClass().add("story");
+        variantDescription.setWrapText(true);
+        variantDescription.setMaxWidth(Double.MAX_VALUE);
+        variantDescription.setMinHeight(USE_PREF_SIZE);
+        variantDescription.getStyleClass().add("story");
         var problems = new ProblemsView(model, this::jump);
-        Panes.addWhenShown(body, editor, completions, empty());
+        Panes.addWhenShown(body, editor, completions, placeholder());
         VBox.setVgrow(body, Priority.ALWAYS);
         model.filesProperty().subscribe(open -> boxes.keySet().retainAll(open));
         model.fileProperty().subscribe(this::show);
-        model.stateProperty().subscribe(_ -> tellStory());
-        model.homeProperty()
-                .subscribe(home ->
-                        boxes.values().forEach(it -> it.area().setEditable(home.isPresent())));
+        model.stateProperty().subscribe(_ -> showVariant());
+        model.saveLocationProperty()
+                .subscribe(location ->
+                        boxes.values().forEach(it -> it.area().setEditable(location.isPresent())));
         model.problemsProperty().subscribe(_ -> boxes.forEach(this::markProblems));
         Panes.addWhenShown(
                 this,
                 new SourceHead(model, saveCopy),
-                new EditConflictView(model, saveMine),
-                story,
+                new EditConflictView(model, saveEditorVersion),
+                variantDescription,
                 body,
                 problems);
     }
 
     /// A bar that is made when it is first opened.
-    private <T extends Node> T aboveText(T bar) {
+    private <T extends Node> T insertAboveEditor(T bar) {
         getChildren().add(getChildren().indexOf(body), bar);
         return bar;
     }
@@ -81,24 +81,24 @@ public final class SourceView extends VBox {
     /// Opens the search field with another for what is to stand there instead.
     public void replace() {
         if (shown.isPresent()) {
-            find.get().open(model.homeProperty().get().isPresent());
+            find.get().open(model.saveLocationProperty().get().isPresent());
         }
     }
 
     /// Asks for a new name of what is at the caret.
     public void rename() {
-        if (model.homeProperty().get().isPresent()) {
-            shown.ifPresent(file -> rename.get().open(code().area(), file));
+        if (model.saveLocationProperty().get().isPresent()) {
+            shown.ifPresent(file -> rename.get().open(currentEditor().area(), file));
         }
     }
 
     /// Shows this place of the source and puts the caret there.
     public void jump(String file, int line, int column) {
         model.show(file);
-        code().jump(new CodeBox.Spot(line, column));
+        currentEditor().jump(new CodeBox.Location(line, column));
     }
 
-    private EmptyPane empty() {
+    private EmptyPane placeholder() {
         var pane =
                 new EmptyPane(
                         Feather.FILE_TEXT,
@@ -112,62 +112,66 @@ public final class SourceView extends VBox {
     private void show(Optional<OpenFile> file) {
         shown = file;
         Panes.show(editor, file.isPresent());
-        editor.getChildren().setAll(file.map(_ -> code()).stream().toList());
-        tellStory();
+        editor.getChildren().setAll(file.map(_ -> currentEditor()).stream().toList());
+        showVariant();
     }
 
     /// The editor of the file that is shown; each has its own caret and undo history.
-    private CodeBox code() {
-        return shown.map(file -> boxes.computeIfAbsent(file, this::box)).orElseGet(CodeBox::new);
+    private CodeBox currentEditor() {
+        return shown.map(file -> boxes.computeIfAbsent(file, this::createEditor))
+                .orElseGet(CodeBox::new);
     }
 
-    private CodeBox box(OpenFile file) {
+    private CodeBox createEditor(OpenFile file) {
         var box = new CodeBox();
         box.show(file.textProperty().get());
-        box.area().setEditable(model.homeProperty().get().isPresent());
+        box.area().setEditable(model.saveLocationProperty().get().isPresent());
         box.area().textProperty().subscribe(file.textProperty()::set);
-        file.textProperty().subscribe(box::change);
-        completions.serve(box.area(), file);
+        file.textProperty().subscribe(box::replaceText);
+        completions.attachTo(box.area(), file);
         markProblems(file, box);
         return box;
     }
 
-    private void tellStory() {
+    private void showVariant() {
         if (shown.isEmpty()) {
-            Panes.show(story, false);
+            Panes.show(variantDescription, false);
             return;
         }
         var variant = model.variant();
-        Panes.show(story, variant.isPresent());
+        Panes.show(variantDescription, variant.isPresent());
         // Its lines end where those of the file do; here they have another width.
-        variant.ifPresent(
-                bug -> story.setText(bug.story().strip().replaceAll("(?<!\n)\n(?!\n)", " ")));
+        variant.ifPresent(current ->
+                variantDescription.setText(
+                        current.story().strip().replaceAll("(?<!\n)\n(?!\n)", " ")));
         var blocks =
                 shown.flatMap(open ->
-                                variant.map(bug -> ChangedLines.of(bug, open.textProperty().get())))
+                                variant.map(current ->
+                                        ChangedLines.of(current, open.textProperty().get())))
                         .orElse(List.of());
-        code().markLines(
+        currentEditor()
+                .markLines(
                         blocks.stream()
                                 .map(b -> new CodeBox.Lines(b.first(), b.last(), "changed-line"))
                                 .toList());
         blocks.stream()
                 .findFirst()
-                .ifPresent(b -> code().reveal(Math.max(1, b.first() - 6), b.last()));
+                .ifPresent(b -> currentEditor().reveal(Math.max(1, b.first() - 6), b.last()));
     }
 
     private void markProblems(OpenFile file, CodeBox box) {
-        var here = new LinkedHashMap<CodeBox.Spot, String>();
+        var marks = new LinkedHashMap<CodeBox.Location, String>();
         model.problemsProperty().get().stream()
                 .filter(problem -> problem.line() > 0)
-                .filter(problem -> belongs(problem, file))
+                .filter(problem -> isInFile(problem, file))
                 .forEach(problem ->
-                        here.putIfAbsent(
-                                new CodeBox.Spot(problem.line(), problem.column()),
+                        marks.putIfAbsent(
+                                new CodeBox.Location(problem.line(), problem.column()),
                                 style(problem)));
-        box.markSpots(here);
+        box.markLocations(marks);
     }
 
-    private static boolean belongs(Problem problem, OpenFile file) {
+    private static boolean isInFile(Problem problem, OpenFile file) {
         return problem.file().equals(file.name()) || problem.file().equals(file.shortName());
     }
 

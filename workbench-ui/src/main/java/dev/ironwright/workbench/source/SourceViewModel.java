@@ -31,21 +31,21 @@ public final class SourceViewModel {
             new ReadOnlyObjectWrapper<>(new ModelState.None());
     private final ReadOnlyObjectWrapper<List<Problem>> problems =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<Path>> home =
+    private final ReadOnlyObjectWrapper<Optional<Path>> saveLocation =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private DependencyFiles dependencies = DependencyFiles.NOTHING;
-    private Optional<Consumer<Loaded>> waiting = Optional.empty();
+    private Optional<Consumer<Loaded>> pendingCallback = Optional.empty();
     private final CodeAssistance assistance;
-    private boolean looking;
+    private boolean polling;
     private final BackgroundJob<Void> job;
-    private int looks;
+    private int pollCount;
 
     public SourceViewModel(Services.Opener opener, Threads threads) {
         this.opener = opener;
         this.threads = threads;
         job = new BackgroundJob<>(threads);
         assistance = new CodeAssistance(files, threads);
-        state.subscribe(now -> now.ready().ifPresent(assistance::compiled));
+        state.subscribe(now -> now.ready().ifPresent(assistance::setCompiledModel));
     }
 
     CodeAssistance assistance() {
@@ -81,13 +81,13 @@ public final class SourceViewModel {
     }
 
     /// The file or folder to save to; empty for what is read only.
-    public ReadOnlyObjectProperty<Optional<Path>> homeProperty() {
-        return home.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<Path>> saveLocationProperty() {
+        return saveLocation.getReadOnlyProperty();
     }
 
     /// A file that another program has changed as well, and that waits for the user's decision.
-    public ReadOnlyObjectProperty<Optional<OpenFile>> clashingProperty() {
-        return files.clashingProperty();
+    public ReadOnlyObjectProperty<Optional<OpenFile>> conflictingFileProperty() {
+        return files.conflictingFileProperty();
     }
 
     /// The seeded bug or configuration that is open, when it is one.
@@ -96,61 +96,61 @@ public final class SourceViewModel {
     }
 
     /// Opens a model by its name, file, folder or jar. What was not saved before is given up.
-    public void open(String wanted) {
-        assistance.forget();
-        waiting = Optional.empty();
-        spec.set(wanted);
+    public void open(String modelSpec) {
+        assistance.reset();
+        pendingCallback = Optional.empty();
+        spec.set(modelSpec);
         dependencies = DependencyFiles.NOTHING;
-        compile(opening -> {
-            home.set(opening.home());
-            files.open(opening.files());
-            settle(opening);
+        compile(result -> {
+            saveLocation.set(result.saveLocation());
+            files.open(result.files());
+            applyLoadResult(result);
         });
     }
 
     /// Opens a model with text that was not saved when the window ended.
     ///
-    /// @param then done when the editor has it
-    public void recover(Unsaved lost, Runnable then) {
-        spec.set(lost.spec());
+    /// @param callback done when the editor has it
+    public void recover(Unsaved backup, Runnable callback) {
+        spec.set(backup.spec());
         dependencies = DependencyFiles.NOTHING;
-        compile(opening -> {
+        compile(result -> {
             // The file may be gone: then its text is what is left of it.
-            home.set(Optional.of(Path.of(lost.spec())));
-            files.open(opening.files());
-            settle(opening);
-            lost.texts().forEach(files::recover);
-            then.run();
-            look();
+            saveLocation.set(Optional.of(Path.of(backup.spec())));
+            files.open(result.files());
+            applyLoadResult(result);
+            backup.texts().forEach(files::recover);
+            callback.run();
+            pollForChanges();
         });
     }
 
     /// Compiles the files on disk and delivers the result unless it has been superseded.
-    private void compile(Consumer<ModelLoadResult> then) {
-        var wanted = spec.get();
+    private void compile(Consumer<ModelLoadResult> callback) {
+        var modelSpec = spec.get();
         state.set(new ModelState.Compiling());
         job.start(
-                () -> ModelLoadResult.of(wanted, () -> opener.open(wanted)),
-                opening -> {
-                    dependencies = opening.dependencies();
-                    then.accept(opening);
-                    serveWaiting();
+                () -> ModelLoadResult.of(modelSpec, () -> opener.open(modelSpec)),
+                result -> {
+                    dependencies = result.dependencies();
+                    callback.accept(result);
+                    runPendingCallback();
                 },
                 this::fail);
     }
 
-    private void serveWaiting() {
-        var next = waiting;
-        waiting = Optional.empty();
+    private void runPendingCallback() {
+        var next = pendingCallback;
+        pendingCallback = Optional.empty();
         if (state.get() instanceof ModelState.Ready) {
-            next.ifPresent(this::current);
+            next.ifPresent(this::withCurrentModel);
         }
     }
 
     /// Polls for external changes, reloading and recompiling unedited files.
-    public void look() {
-        if (!looking && !(state.get() instanceof ModelState.Compiling)) {
-            look(changed -> {
+    public void pollForChanges() {
+        if (!polling && !(state.get() instanceof ModelState.Compiling)) {
+            checkDisk(changed -> {
                 if (changed && !files.dirtyProperty().get()) {
                     reload(_ -> {});
                 }
@@ -158,72 +158,75 @@ public final class SourceViewModel {
         }
     }
 
-    /// @param then told whether anything was changed; not called when something else was begun
-    private void look(Consumer<Boolean> then) {
-        var place = home.get();
+    /// @param callback told whether anything was changed; not called when something else was begun
+    private void checkDisk(Consumer<Boolean> callback) {
+        var location = saveLocation.get();
         var before = dependencies;
-        if (place.isEmpty() && before.equals(DependencyFiles.NOTHING)) {
-            then.accept(false);
+        if (location.isEmpty() && before.equals(DependencyFiles.NOTHING)) {
+            callback.accept(false);
             return;
         }
-        looking = true;
-        var current = job.stillCurrent();
-        int number = ++looks;
-        threads.ask(
+        polling = true;
+        var isCurrent = job.stillCurrent();
+        int number = ++pollCount;
+        threads.submit(
                 () ->
-                        new Seen(
-                                place.isPresent() ? FileSnapshot.in(place.get()) : List.of(),
-                                before.now()),
-                seen -> {
-                    looking = false;
-                    if (current.getAsBoolean() && number == looks) {
-                        boolean met = place.isPresent() && files.meet(seen.files());
-                        then.accept(met || !seen.dependencies().equals(before));
+                        new DiskState(
+                                location.isPresent()
+                                        ? FileSnapshot.readAll(location.get())
+                                        : List.of(),
+                                before.refreshed()),
+                disk -> {
+                    polling = false;
+                    if (isCurrent.getAsBoolean() && number == pollCount) {
+                        boolean filesChanged =
+                                location.isPresent() && files.syncWithDisk(disk.files());
+                        callback.accept(filesChanged || !disk.dependencies().equals(before));
                     }
                 },
                 thrown -> {
-                    looking = false;
+                    polling = false;
                     threads.failed().accept(thrown);
                 });
     }
 
-    private record Seen(List<FileSnapshot> files, DependencyFiles dependencies) {}
+    private record DiskState(List<FileSnapshot> files, DependencyFiles dependencies) {}
 
     /// Reads and compiles again; what the editor shows stays in sight.
-    private void reload(Consumer<Loaded> then) {
-        compile(opening -> {
-            if (opening.home().isPresent()) {
-                files.meet(opening.files());
-            } else if (!opening.files().isEmpty()) {
+    private void reload(Consumer<Loaded> callback) {
+        compile(result -> {
+            if (result.saveLocation().isPresent()) {
+                files.syncWithDisk(result.files());
+            } else if (!result.files().isEmpty()) {
                 var shown = files.shownProperty().get().map(OpenFile::name);
-                files.open(opening.files());
+                files.open(result.files());
                 shown.ifPresent(this::show);
             }
-            problems.set(opening.problems());
-            state.set(opening.state());
-            state.get().ready().ifPresent(then);
+            problems.set(result.problems());
+            state.set(result.state());
+            state.get().ready().ifPresent(callback);
         });
     }
 
     /// Saves edits, reloads external changes, waits for compilation and passes the model to
-    /// `then`. Does not call `then` if there is a conflict or a compilation error.
-    public void current(Consumer<Loaded> then) {
+    /// `callback`. Does not call `callback` if there is a conflict or a compilation error.
+    public void withCurrentModel(Consumer<Loaded> callback) {
         if (state.get() instanceof ModelState.Compiling) {
-            waiting = Optional.of(then);
+            pendingCallback = Optional.of(callback);
             return;
         }
         if (files.dirtyProperty().get()) {
-            save(then);
+            save(callback);
             return;
         }
-        look(changed -> {
-            if (files.showClash()) {
+        checkDisk(changed -> {
+            if (files.showConflict()) {
                 return;
             }
             if (changed) {
-                reload(then);
+                reload(callback);
             } else {
-                state.get().ready().ifPresent(then);
+                state.get().ready().ifPresent(callback);
             }
         });
     }
@@ -234,98 +237,98 @@ public final class SourceViewModel {
     }
 
     /// As above, and hands over the model when it compiles.
-    public void save(Consumer<Loaded> then) {
-        if (home.get().isEmpty()) {
-            state.get().ready().ifPresent(then);
+    public void save(Consumer<Loaded> callback) {
+        if (saveLocation.get().isEmpty()) {
+            state.get().ready().ifPresent(callback);
             return;
         }
         write(() ->
-                compile(opening -> {
-                    files.meet(opening.files());
-                    settle(opening);
-                    state.get().ready().ifPresent(then);
+                compile(result -> {
+                    files.syncWithDisk(result.files());
+                    applyLoadResult(result);
+                    state.get().ready().ifPresent(callback);
                 }));
     }
 
     /// Saves what was changed, and goes on when all of it is on disk. Nothing is written when another
     /// program has changed one of the files since.
-    public void write(Runnable then) {
-        if (files.showClash()) {
+    public void write(Runnable callback) {
+        if (files.showConflict()) {
             return;
         }
-        var edits = unsavedFiles().stream().map(OpenFile::edit).toList();
+        var edits = unsavedFiles().stream().map(OpenFile::pendingEdit).toList();
         var before = state.get();
-        job.drop();
-        var current = job.stillCurrent();
+        job.discard();
+        var isCurrent = job.stillCurrent();
         state.set(new ModelState.Compiling());
-        threads.ask(
+        threads.submit(
                 () -> Edit.write(edits),
-                foreign -> {
-                    if (foreign.isEmpty()) {
-                        edits.forEach(edit -> edit.file().saved(edit.now()));
+                conflicts -> {
+                    if (conflicts.isEmpty()) {
+                        edits.forEach(edit -> edit.file().markSaved(edit.after()));
                     } else {
-                        foreign.forEach((file, there) -> file.meet(there));
+                        conflicts.forEach((file, onDisk) -> file.syncWithDisk(onDisk));
                     }
-                    files.judge();
-                    if (current.getAsBoolean()) {
+                    files.updateStatus();
+                    if (isCurrent.getAsBoolean()) {
                         state.set(before);
-                        next(foreign.isEmpty(), then);
+                        continueOrRetry(conflicts.isEmpty(), callback);
                     }
                 },
                 thrown -> {
-                    waiting = Optional.empty();
+                    pendingCallback = Optional.empty();
                     state.set(before);
                     threads.failed().accept(thrown);
                 });
     }
 
     /// Retries the write if the external change turned out to be identical.
-    private void next(boolean written, Runnable then) {
+    private void continueOrRetry(boolean written, Runnable callback) {
         if (written) {
-            then.run();
-        } else if (files.showClash()) {
-            waiting = Optional.empty();
+            callback.run();
+        } else if (files.showConflict()) {
+            pendingCallback = Optional.empty();
         } else {
-            write(then);
+            write(callback);
         }
     }
 
     private void fail(Throwable thrown) {
-        waiting = Optional.empty();
+        pendingCallback = Optional.empty();
         state.set(new ModelState.Broken(String.valueOf(thrown.getMessage())));
         threads.failed().accept(thrown);
     }
 
     /// Keeps the text of the editor, which saving will write over what is on disk now.
-    public void keepMine(OpenFile mine) {
-        mine.keepMine();
-        files.judge();
+    public void keepMine(OpenFile file) {
+        file.keepMine();
+        files.updateStatus();
     }
 
     /// Takes the text that is on disk; undoing that in the editor brings the other one back.
-    public void takeTheirs(OpenFile mine) {
-        mine.takeTheirs();
+    public void takeTheirs(OpenFile file) {
+        file.takeTheirs();
         if (!files.dirtyProperty().get()) {
             reload(_ -> {});
         }
     }
 
     /// Gives up the text of a file that is no longer there.
-    public void letGo(OpenFile gone) {
-        files.letGo(gone);
-        look();
+    public void closeFile(OpenFile file) {
+        files.closeFile(file);
+        pollForChanges();
     }
 
     /// Gives up all that was edited and not saved.
     public void discard() {
         files.allProperty().get().forEach(OpenFile::discard);
-        files.judge();
+        files.updateStatus();
     }
 
     /// Marks the place of a mistake that a run found.
-    public void blame(Loaded model, Mistake mistake) {
-        var found = Problem.of(mistake, model.sources().files());
-        var span = model.sources().locate(mistake.site());
+    public void markError(Loaded model, Mistake error) {
+        var found = Problem.of(error, model.sources().files());
+        var span = model.sources().locate(error.site());
         problems.set(List.of(span.map(found::at).orElse(found)));
     }
 
@@ -333,10 +336,10 @@ public final class SourceViewModel {
         return files.allProperty().get().stream().filter(OpenFile::dirty).toList();
     }
 
-    private void settle(ModelLoadResult opening) {
-        problems.set(opening.problems());
-        state.set(opening.state());
-        opening.problems().stream()
+    private void applyLoadResult(ModelLoadResult result) {
+        problems.set(result.problems());
+        state.set(result.state());
+        result.problems().stream()
                 .filter(each -> each.severity() == Problem.Severity.ERROR)
                 .findFirst()
                 .ifPresent(first -> show(first.file()));

@@ -33,7 +33,7 @@ public record Unsaved(String spec, List<Text> texts) {
                         .toList());
     }
 
-    void write(Path place) throws IOException {
+    void write(Path backup) throws IOException {
         var values = new Properties();
         values.setProperty("model", spec);
         for (int i = 0; i < texts.size(); i++) {
@@ -42,16 +42,16 @@ public record Unsaved(String spec, List<Text> texts) {
             values.setProperty(i + ".text", text.text());
             values.setProperty(i + ".disk", text.disk().raw());
             values.setProperty(i + ".charset", text.disk().charset().name());
-            values.setProperty(i + ".marked", String.valueOf(text.disk().marked()));
+            values.setProperty(i + ".marked", String.valueOf(text.disk().hasByteOrderMark()));
         }
         var bytes = new ByteArrayOutputStream();
         values.store(bytes, "Unsaved Ironwright edits, for crash recovery");
-        WholeFile.write(place, bytes.toByteArray());
+        WholeFile.write(backup, bytes.toByteArray());
     }
 
-    static Unsaved read(Path place) throws IOException {
+    static Unsaved read(Path backup) throws IOException {
         var values = new Properties();
-        try (var reader = Files.newBufferedReader(place, StandardCharsets.ISO_8859_1)) {
+        try (var reader = Files.newBufferedReader(backup, StandardCharsets.ISO_8859_1)) {
             values.load(reader);
         }
         var texts = new ArrayList<Text>();

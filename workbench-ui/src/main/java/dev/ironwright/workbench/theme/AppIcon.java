@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Draws the application icon, three connected hosts, in several sizes.
 public final class AppIcon {
 
-    private static final Color GROUND = Color.web("#0969da");
+    private static final Color BACKGROUND = Color.web("#0969da");
 
     private AppIcon() {}
 
@@ -30,19 +30,19 @@ public final class AppIcon {
     }
 
     private static void paint(GraphicsContext g, double size) {
-        g.setFill(GROUND);
+        g.setFill(BACKGROUND);
         g.fillRoundRect(0, 0, size, size, size * 0.4, size * 0.4);
         g.setStroke(Color.WHITE);
         g.setLineWidth(Math.max(1, size * 0.06));
         g.strokeLine(size * 0.28, size * 0.3, size * 0.72, size * 0.5);
         g.strokeLine(size * 0.72, size * 0.5, size * 0.28, size * 0.72);
         g.setFill(Color.WHITE);
-        host(g, size * 0.28, size * 0.3, size * 0.11);
-        host(g, size * 0.72, size * 0.5, size * 0.13);
-        host(g, size * 0.28, size * 0.72, size * 0.11);
+        drawHost(g, size * 0.28, size * 0.3, size * 0.11);
+        drawHost(g, size * 0.72, size * 0.5, size * 0.13);
+        drawHost(g, size * 0.28, size * 0.72, size * 0.11);
     }
 
-    private static void host(GraphicsContext g, double x, double y, double radius) {
+    private static void drawHost(GraphicsContext g, double x, double y, double radius) {
         g.fillOval(x - radius, y - radius, 2 * radius, 2 * radius);
     }
 }

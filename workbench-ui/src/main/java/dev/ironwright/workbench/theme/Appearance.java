@@ -11,19 +11,20 @@ import javafx.scene.Parent;
 /// Holds the current theme and zoom level, and applies the style sheets.
 public final class Appearance {
 
-    private static final double SMALLEST = 0.7;
-    private static final double LARGEST = 3;
-    private static final double STEP = 1.15;
+    private static final double MIN_SCALE = 0.7;
+    private static final double MAX_SCALE = 3;
+    private static final double ZOOM_STEP = 1.15;
 
     private final ReadOnlyObjectWrapper<Theme> theme;
     private final ObservableValue<Palette> palette;
     private final ReadOnlyDoubleWrapper scale = new ReadOnlyDoubleWrapper(1);
 
-    public Appearance(Theme first) {
-        theme = new ReadOnlyObjectWrapper<>(first);
+    public Appearance(Theme initial) {
+        theme = new ReadOnlyObjectWrapper<>(initial);
         palette = theme.map(Theme::palette);
         // Before the first control is made, which would load the style sheet of JavaFX too.
-        theme.subscribe(now -> Application.setUserAgentStylesheet(now.userAgentStylesheet()));
+        theme.subscribe(
+                current -> Application.setUserAgentStylesheet(current.userAgentStylesheet()));
     }
 
     public ReadOnlyObjectProperty<Theme> themeProperty() {
@@ -41,21 +42,21 @@ public final class Appearance {
     }
 
     /// Makes everything as large as this, if it is a size at which one can work.
-    public void scale(double wanted) {
-        if (Double.isFinite(wanted)) {
-            scale.set(Math.clamp(Math.round(wanted * 20) / 20.0, SMALLEST, LARGEST));
+    public void scale(double requested) {
+        if (Double.isFinite(requested)) {
+            scale.set(Math.clamp(Math.round(requested * 20) / 20.0, MIN_SCALE, MAX_SCALE));
         }
     }
 
-    public void larger() {
-        scale(scale.get() * STEP);
+    public void zoomIn() {
+        scale(scale.get() * ZOOM_STEP);
     }
 
-    public void smaller() {
-        scale(scale.get() / STEP);
+    public void zoomOut() {
+        scale(scale.get() / ZOOM_STEP);
     }
 
-    public void toggle() {
+    public void toggleTheme() {
         theme.set(theme.get().other());
     }
 
@@ -72,9 +73,9 @@ public final class Appearance {
                         scene.getStylesheets().setAll(sheet);
                     }
                 });
-        theme.subscribe(now -> {
+        theme.subscribe(current -> {
             root.getStyleClass().removeAll(Theme.LIGHT.label(), Theme.DARK.label());
-            root.getStyleClass().add(now.label());
+            root.getStyleClass().add(current.label());
         });
     }
 }

@@ -65,7 +65,7 @@ public record Palette(
     }
 
     /// The colour, as seen through: 0 is the surface, 1 the colour itself.
-    public Color over(Color colour, double opacity) {
+    public Color blend(Color colour, double opacity) {
         return surface.interpolate(colour, opacity);
     }
 }

@@ -10,45 +10,45 @@ import javafx.stage.Window;
 /// Applies the main window's zoom level to menus and tooltips, which are separate windows.
 public final class Popups {
 
-    private static final double FONT = 13;
-    private static final double WIDEST_TIP = 420;
+    private static final double FONT_SIZE = 13;
+    private static final double MAX_TOOLTIP_WIDTH = 420;
 
     private Popups() {}
 
     /// Sizes everything that opens over this window from now on.
     public static void scale(Window owner, ObservableDoubleValue scale) {
-        ListChangeListener<Window> opened =
+        ListChangeListener<Window> listener =
                 change -> {
                     while (change.next()) {
                         change.getAddedSubList().stream()
                                 .filter(PopupControl.class::isInstance)
                                 .map(PopupControl.class::cast)
-                                .filter(each -> belongs(each, owner))
+                                .filter(each -> isOwnedBy(each, owner))
                                 .forEach(each -> scale(each, scale.get()));
                     }
                 };
-        Window.getWindows().addListener(opened);
+        Window.getWindows().addListener(listener);
         owner.showingProperty()
-                .subscribe((before, now) -> {
-                    if (before && !now) {
-                        Window.getWindows().removeListener(opened);
+                .subscribe((wasShowing, showing) -> {
+                    if (wasShowing && !showing) {
+                        Window.getWindows().removeListener(listener);
                     }
                 });
     }
 
     /// A menu may belong to another menu.
-    private static boolean belongs(PopupWindow popup, Window owner) {
-        var at = popup.getOwnerWindow();
-        while (at instanceof PopupWindow menu) {
-            at = menu.getOwnerWindow();
+    private static boolean isOwnedBy(PopupWindow popup, Window owner) {
+        var ancestor = popup.getOwnerWindow();
+        while (ancestor instanceof PopupWindow menu) {
+            ancestor = menu.getOwnerWindow();
         }
-        return owner.equals(at);
+        return owner.equals(ancestor);
     }
 
     private static void scale(PopupControl popup, double factor) {
-        popup.setStyle("-fx-font-size: " + Math.round(FONT * factor) + "px;");
+        popup.setStyle("-fx-font-size: " + Math.round(FONT_SIZE * factor) + "px;");
         if (popup instanceof Tooltip tip) {
-            tip.setMaxWidth(WIDEST_TIP * factor);
+            tip.setMaxWidth(MAX_TOOLTIP_WIDTH * factor);
         }
     }
 }

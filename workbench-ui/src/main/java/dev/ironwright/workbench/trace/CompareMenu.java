@@ -22,29 +22,29 @@ final class CompareMenu extends MenuButton {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final TraceViewModel model;
-    private final Command stored;
+    private final Command compareWithFile;
 
-    /// @param stored opens one from a file
-    CompareMenu(TraceViewModel model, Command stored) {
+    /// @param compareWithFile opens one from a file
+    CompareMenu(TraceViewModel model, Command compareWithFile) {
         super("", Icons.of(Feather.COLUMNS));
         this.model = model;
-        this.stored = stored;
+        this.compareWithFile = compareWithFile;
         setId("compare");
         getStyleClass()
                 .addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow", "icon-menu");
         setTooltip(Buttons.tooltip(TIP));
         setAccessibleText(TIP);
-        model.choicesProperty().subscribe(this::fill);
-        model.showingProperty().subscribe(this::fill);
-        model.earlierProperty().subscribe(this::fill);
-        model.comparison().shownProperty().subscribe(this::fill);
-        fill();
+        model.choicesProperty().subscribe(this::rebuildItems);
+        model.displayedTraceProperty().subscribe(this::rebuildItems);
+        model.earlierProperty().subscribe(this::rebuildItems);
+        model.comparison().shownProperty().subscribe(this::rebuildItems);
+        rebuildItems();
     }
 
-    private void fill() {
+    private void rebuildItems() {
         getItems().clear();
         model.choicesProperty().get().stream()
-                .filter(it -> model.showingProperty().get().filter(it::equals).isEmpty())
+                .filter(it -> model.displayedTraceProperty().get().filter(it::equals).isEmpty())
                 .forEach(it -> add(it, ""));
         for (var before : model.earlierProperty().get()) {
             add(before.trace(), ", shown until " + TIME.format(before.shownUntil()));
@@ -52,16 +52,16 @@ final class CompareMenu extends MenuButton {
         if (!getItems().isEmpty()) {
             getItems().add(new SeparatorMenuItem());
         }
-        getItems().add(stored.menuItem());
+        getItems().add(compareWithFile.menuItem());
         if (model.comparison().shownProperty().get().isPresent()) {
-            var alone = new MenuItem("Close the comparison");
-            alone.setOnAction(_ -> model.comparison().clear());
-            getItems().add(alone);
+            var closeItem = new MenuItem("Close the comparison");
+            closeItem.setOnAction(_ -> model.comparison().clear());
+            getItems().add(closeItem);
         }
     }
 
-    private void add(DisplayedTrace trace, String more) {
-        var item = new MenuItem(name(trace) + more);
+    private void add(DisplayedTrace trace, String suffix) {
+        var item = new MenuItem(name(trace) + suffix);
         item.setMnemonicParsing(false);
         item.setOnAction(_ -> model.compareWith(trace));
         getItems().add(item);

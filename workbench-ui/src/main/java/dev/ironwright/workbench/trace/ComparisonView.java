@@ -23,11 +23,11 @@ final class ComparisonView extends VBox {
     private final TraceViewModel model;
     private final Label name = Panes.heading("");
 
-    ComparisonView(TraceViewModel model, ObservableValue<Palette> palette, SequenceView beside) {
+    ComparisonView(TraceViewModel model, ObservableValue<Palette> palette, SequenceView primary) {
         this.model = model;
         var comparison = model.comparison();
         var diagram = new SequenceView(comparison, palette);
-        beside.hidden()
+        primary.hidden()
                 .addListener(
                         (javafx.collections.SetChangeListener<String>)
                                 change -> {
@@ -44,23 +44,23 @@ final class ComparisonView extends VBox {
         var divergence =
                 Buttons.link("", () -> model.select(comparison.divergenceProperty().get()));
         divergence.setId("divergence");
-        var head =
+        var header =
                 new HBox(
                         name,
                         Panes.spacer(),
                         divergence,
                         Buttons.icon(Feather.X, "Close the comparison", comparison::clear));
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        getChildren().addAll(head, diagram);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        getChildren().addAll(header, diagram);
         comparison
                 .shownProperty()
-                .subscribe(now -> name.setText(now.map(CompareMenu::name).orElse("")));
+                .subscribe(value -> name.setText(value.map(CompareMenu::name).orElse("")));
         comparison
                 .divergenceProperty()
-                .subscribe(now -> {
-                    int step = now.intValue();
-                    int steps = Math.max(last(), comparison.last());
+                .subscribe(value -> {
+                    int step = value.intValue();
+                    int steps = Math.max(lastStep(), comparison.last());
                     divergence.setText(
                             step > steps
                                     ? "Identical steps"
@@ -70,7 +70,7 @@ final class ComparisonView extends VBox {
                 });
     }
 
-    private int last() {
+    private int lastStep() {
         return model.stepsProperty().get().size() - 1;
     }
 }

@@ -38,22 +38,22 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     }
 
     /// Shows an execution beside another, and finds where they differ.
-    void show(DisplayedTrace other, DisplayedTrace beside) {
+    void show(DisplayedTrace other, DisplayedTrace primary) {
         clear();
         var trace = other.trace();
         var instance = other.subject().instance();
-        failing.set(other.endsBadly());
+        failing.set(other.endsInFailure());
         steps.set(StepRow.of(trace, instance, Optional.of(other.ending())));
         sequence.set(Sequencer.of(trace, instance).looping(other.loop()));
         shown.set(Optional.of(other));
         job.start(
-                () -> Divergence.of(beside, other),
-                at -> divergence.set(at.orElse(Integer.MAX_VALUE)));
+                () -> Divergence.of(primary, other),
+                index -> divergence.set(index.orElse(Integer.MAX_VALUE)));
     }
 
     /// Shows nothing.
     void clear() {
-        job.drop();
+        job.discard();
         shown.set(Optional.empty());
         divergence.set(-1);
         folded.set(List.of());
@@ -67,19 +67,19 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     /// Shows these repeated steps as one.
     void fold(List<RepeatedSteps> repeated) {
         folded.set(repeated);
-        follow(selected.get());
+        selectClamped(selected.get());
     }
 
     /// Stands on this step, or on the last one when there is none such.
-    void follow(int step) {
+    void selectClamped(int step) {
         shown.get()
                 .ifPresent(it -> {
-                    int at = Math.clamp(step, 0, last());
-                    selected.set(at);
+                    int index = Math.clamp(step, 0, last());
+                    selected.set(index);
                     var states = it.trace().states();
-                    var before = before(states);
-                    cards.set(StateCard.of(before, states.get(at)));
-                    network.set(PacketLine.of(before, states.get(at)));
+                    var before = previousState(states);
+                    cards.set(StateCard.of(before, states.get(index)));
+                    network.set(PacketLine.of(before, states.get(index)));
                 });
     }
 

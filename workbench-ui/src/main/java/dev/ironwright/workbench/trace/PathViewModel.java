@@ -18,81 +18,85 @@ import java.util.function.IntConsumer;
 /// A trace display whose contents and selection are controlled by the Explore or Cluster page.
 public final class PathViewModel extends AbstractTraceSelection {
 
-    private final IntConsumer select;
+    private final IntConsumer onSelect;
 
     /// The display data for a trace and its selected state.
-    public record Drawn(
+    public record Content(
             List<StepRow> steps,
             Sequence sequence,
             List<StateCard> cards,
             List<PacketLine> network) {
 
         /// Takes as long as the path is: for the background.
-        public static Drawn of(Instance instance, Trace trace, int at) {
-            return of(instance, trace, at, Sequencer.of(trace, instance));
+        public static Content of(Instance instance, Trace trace, int selectedIndex) {
+            return of(instance, trace, selectedIndex, Sequencer.of(trace, instance));
         }
 
         /// The same for some steps of a running system.
-        public static Drawn ofSome(Instance instance, Trace trace, int at) {
-            return of(instance, trace, at, Sequencer.ofSome(trace, instance));
+        public static Content ofPartialTrace(Instance instance, Trace trace, int selectedIndex) {
+            return of(instance, trace, selectedIndex, Sequencer.ofSome(trace, instance));
         }
 
-        private static Drawn of(Instance instance, Trace trace, int at, Sequence sequence) {
-            var state = at == 0 ? trace.initial() : trace.transitions().get(at - 1).after();
-            return new Drawn(
+        private static Content of(
+                Instance instance, Trace trace, int selectedIndex, Sequence sequence) {
+            var state =
+                    selectedIndex == 0
+                            ? trace.initial()
+                            : trace.transitions().get(selectedIndex - 1).after();
+            return new Content(
                     StepRow.of(trace, instance, Optional.empty()),
                     sequence,
-                    StateCard.of(before(trace, at), state),
-                    PacketLine.of(before(trace, at), state));
+                    StateCard.of(previousState(trace, selectedIndex), state),
+                    PacketLine.of(previousState(trace, selectedIndex), state));
         }
 
         /// The same, with this title for the first state.
-        public Drawn beginning(String title) {
+        public Content withInitialTitle(String title) {
             var rows = new ArrayList<>(steps);
-            rows.set(0, steps.getFirst().titled(title));
-            return new Drawn(rows, sequence.beginning(title), cards, network);
+            rows.set(0, steps.getFirst().withTitle(title));
+            return new Content(rows, sequence.beginning(title), cards, network);
         }
 
-        private static Optional<GlobalState> before(Trace trace, int at) {
-            return switch (at) {
+        private static Optional<GlobalState> previousState(Trace trace, int selectedIndex) {
+            return switch (selectedIndex) {
                 case 0 -> Optional.empty();
                 case 1 -> Optional.of(trace.initial());
-                default -> Optional.of(trace.transitions().get(at - 2).after());
+                default -> Optional.of(trace.transitions().get(selectedIndex - 2).after());
             };
         }
     }
 
-    /// @param select what to do when the user selects a state of the path
-    public PathViewModel(IntConsumer select) {
-        this.select = select;
+    /// @param onSelect what to do when the user selects a state of the path
+    public PathViewModel(IntConsumer onSelect) {
+        this.onSelect = onSelect;
     }
 
-    public void show(Drawn drawn, int at) {
+    public void show(Content content, int selectedIndex) {
         // The place last but for the diagram: what it scrolls to has to be there.
-        steps.set(drawn.steps());
-        if (selected.get() >= drawn.steps().size()) {
-            selected.set(at);
+        steps.set(content.steps());
+        if (selected.get() >= content.steps().size()) {
+            selected.set(selectedIndex);
         }
-        sequence.set(drawn.sequence());
-        selected.set(at);
-        cards.set(drawn.cards());
-        network.set(drawn.network());
+        sequence.set(content.sequence());
+        selected.set(selectedIndex);
+        cards.set(content.cards());
+        network.set(content.network());
     }
 
     /// Says whether a claim is false at the end of the path.
-    public void fail(boolean badly) {
-        failing.set(badly);
+    public void setFailing(boolean violated) {
+        failing.set(violated);
     }
 
     public void clear() {
-        show(new Drawn(List.of(), Sequence.EMPTY, List.of(), List.of()), 0);
-        fail(false);
+        show(new Content(List.of(), Sequence.EMPTY, List.of(), List.of()), 0);
+        setFailing(false);
     }
 
     @Override
     public void select(int state) {
         if (state >= 0 && state < steps.get().size() && state != selected.get()) {
-            select.accept(state);
+            onSelect.accept(state);
         }
     }
 }

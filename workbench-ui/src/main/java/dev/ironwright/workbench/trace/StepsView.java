@@ -37,16 +37,16 @@ final class StepsView extends ListView<StepRow> {
         setAccessibleText("Steps");
         setCellFactory(_ -> new Cell(model));
         model.watches()
-                .allProperty()
+                .watchesProperty()
                 .subscribe(_ -> {
                     refresh();
-                    follow(model);
+                    syncSelection(model);
                 });
-        model.foundProperty().subscribe(rows -> getItems().setAll(rows));
-        model.selectedProperty().subscribe(_ -> follow(model));
-        model.foundProperty().subscribe(_ -> follow(model));
-        heightProperty().subscribe(_ -> follow(model));
-        widthProperty().subscribe(_ -> follow(model));
+        model.matchingStepsProperty().subscribe(rows -> getItems().setAll(rows));
+        model.selectedProperty().subscribe(_ -> syncSelection(model));
+        model.matchingStepsProperty().subscribe(_ -> syncSelection(model));
+        heightProperty().subscribe(_ -> syncSelection(model));
+        widthProperty().subscribe(_ -> syncSelection(model));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
                 int step = model.selectedProperty().get();
@@ -60,7 +60,7 @@ final class StepsView extends ListView<StepRow> {
                         row -> Optional.ofNullable(row).ifPresent(it -> model.select(it.index())));
     }
 
-    private void follow(TraceViewModel model) {
+    private void syncSelection(TraceViewModel model) {
         int state = model.selectedProperty().get();
         int index = Iterables.indexOf(getItems(), row -> row.index() == state);
         if (index < 0) {
@@ -81,13 +81,13 @@ final class StepsView extends ListView<StepRow> {
     private void reveal(int index) {
         if (index < getItems().size()
                 && lookup(".virtual-flow") instanceof VirtualFlow<?> flow
-                && !isWithin(flow, index)) {
+                && !isFullyVisible(flow, index)) {
             flow.scrollTo(index);
         }
     }
 
     /// True when there are cells in sight on both sides of this one, which is seen whole then.
-    private static boolean isWithin(VirtualFlow<?> flow, int index) {
+    private static boolean isFullyVisible(VirtualFlow<?> flow, int index) {
         var first = flow.getFirstVisibleCell();
         var last = flow.getLastVisibleCell();
         return first != null && last != null && first.getIndex() < index && index < last.getIndex();
@@ -112,29 +112,29 @@ final class StepsView extends ListView<StepRow> {
             setTooltip(empty || row == null || row.detail().isEmpty() ? null : tip);
             getStyleClass().removeAll("step-failing", "step-reached", "step-again");
             Optional.ofNullable(empty ? null : row)
-                    .flatMap(Cell::looks)
+                    .flatMap(Cell::styleClassOf)
                     .ifPresent(getStyleClass()::add);
         }
 
-        private static Optional<String> looks(StepRow row) {
-            return row.again() ? Optional.of("step-again") : row.ending().flatMap(Cell::style);
+        private static Optional<String> styleClassOf(StepRow row) {
+            return row.inCycle() ? Optional.of("step-again") : row.ending().flatMap(Cell::style);
         }
 
         private static Optional<String> style(Ending ending) {
             return switch (ending) {
                 case REACHED -> Optional.of("step-reached");
-                case FARTHEST -> Optional.empty();
-                case VIOLATED, UNINDUCTIVE, NEVER, DEADLOCKED, MISTAKEN ->
+                case CLOSEST_TO_GOAL -> Optional.empty();
+                case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, MODEL_ERROR ->
                         Optional.of("step-failing");
             };
         }
 
         private Node graphic(StepRow row) {
-            var one = model.foldedAt(row.index());
-            return one.isPresent() ? folded(one.get()) : line(row);
+            var repetition = model.foldedAt(row.index());
+            return repetition.isPresent() ? foldedRow(repetition.get()) : line(row);
         }
 
-        private Node folded(RepeatedSteps repetition) {
+        private Node foldedRow(RepeatedSteps repetition) {
             var steps = model.stepsProperty().get();
             return line(
                     new StepRow(
@@ -148,10 +148,10 @@ final class StepsView extends ListView<StepRow> {
                                             TraceTree.number(repetition.last())),
                             Optional.empty(),
                             false),
-                    fold(repetition, Feather.CHEVRON_DOWN, "Expand these steps (Enter)"));
+                    foldButton(repetition, Feather.CHEVRON_DOWN, "Expand these steps (Enter)"));
         }
 
-        private Button fold(RepeatedSteps repetition, Feather icon, String tip) {
+        private Button foldButton(RepeatedSteps repetition, Feather icon, String tip) {
             var button = Buttons.icon(icon, tip, () -> model.toggle(repetition));
             button.getStyleClass().add("step-fold");
             button.setFocusTraversable(false);
@@ -164,7 +164,7 @@ final class StepsView extends ListView<StepRow> {
                     .map(it ->
                             line(
                                     row,
-                                    fold(
+                                    foldButton(
                                             it,
                                             Feather.CHEVRON_UP,
                                             "Collapse these %d steps (Enter)"
@@ -172,7 +172,7 @@ final class StepsView extends ListView<StepRow> {
                     .orElseGet(() -> line(row, new Node[0]));
         }
 
-        private Node line(StepRow row, Node... more) {
+        private Node line(StepRow row, Node... extraNodes) {
             var index = new Label(String.valueOf(TraceTree.number(row.index())));
             index.getStyleClass().add("step-index");
             index.setMinWidth(24);
@@ -184,18 +184,18 @@ final class StepsView extends ListView<StepRow> {
             if (!row.host().isEmpty()) {
                 first.getChildren().add(host(row));
             }
-            row.ending().ifPresent(end -> first.getChildren().add(sign(end)));
+            row.ending().ifPresent(end -> first.getChildren().add(icon(end)));
             var texts = new VBox(1, first);
             texts.setMinWidth(0);
             HBox.setHgrow(texts, Priority.ALWAYS);
             row.detail().lines().forEach(line -> texts.getChildren().add(detail(line)));
-            for (var pinned : model.watches().at(row.index())) {
+            for (var pinned : model.watches().valuesAt(row.index())) {
                 var label = detail(pinned);
                 label.getStyleClass().add("step-pinned");
                 texts.getChildren().add(label);
             }
             var line = new HBox(8, index, texts);
-            line.getChildren().addAll(more);
+            line.getChildren().addAll(extraNodes);
             return line;
         }
 
@@ -212,15 +212,15 @@ final class StepsView extends ListView<StepRow> {
             return label;
         }
 
-        private static Node sign(Ending ending) {
+        private static Node icon(Ending ending) {
             var icon =
                     switch (ending) {
-                        case NEVER -> Icons.of(Feather.REPEAT, "icon-bad");
-                        case VIOLATED, UNINDUCTIVE, MISTAKEN ->
+                        case LIVENESS_VIOLATED -> Icons.of(Feather.REPEAT, "icon-bad");
+                        case VIOLATED, NOT_INDUCTIVE, MODEL_ERROR ->
                                 Icons.of(Feather.X_CIRCLE, "icon-bad");
                         case DEADLOCKED -> Icons.of(Feather.SLASH, "icon-bad");
                         case REACHED -> Icons.of(Feather.FLAG, "icon-good");
-                        case FARTHEST -> Icons.of(Feather.FLAG, "icon-caution");
+                        case CLOSEST_TO_GOAL -> Icons.of(Feather.FLAG, "icon-caution");
                     };
             var holder = new HBox(icon);
             holder.setAlignment(Pos.CENTER);

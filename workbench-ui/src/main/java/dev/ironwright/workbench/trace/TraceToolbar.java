@@ -25,14 +25,14 @@ final class TraceToolbar extends VBox {
 
     private final TraceViewModel model;
     private final ComboBox<DisplayedTrace> choice = new ComboBox<>();
-    private final Label place = Panes.heading("");
-    private final TextField find = new TextField();
+    private final Label positionLabel = Panes.heading("");
+    private final TextField searchField = new TextField();
 
     TraceToolbar(TraceViewModel model) {
         this.model = model;
-        var walk =
+        var navigation =
                 new HBox(
-                        place,
+                        positionLabel,
                         Panes.spacer(),
                         Buttons.icon(Feather.CHEVRONS_LEFT, "First state (Home)", model::first),
                         Buttons.icon(
@@ -40,48 +40,48 @@ final class TraceToolbar extends VBox {
                         Buttons.icon(
                                 Feather.CHEVRON_RIGHT, "Next step (Down or Right)", model::next),
                         Buttons.icon(Feather.CHEVRONS_RIGHT, "Last state (End)", model::last));
-        walk.setAlignment(Pos.CENTER_LEFT);
-        walk.getStyleClass().add("pane-head");
+        navigation.setAlignment(Pos.CENTER_LEFT);
+        navigation.getStyleClass().add("pane-head");
         choice.setMaxWidth(Double.MAX_VALUE);
         choice.setTooltip(Buttons.tooltip("Select a trace"));
         HBox.setHgrow(choice, Priority.ALWAYS);
-        var picks = new HBox(choice);
-        picks.getStyleClass().add("tab-head");
-        find.setId("find-steps");
-        find.setPromptText("Find: 12, a host, a field…");
-        find.setTooltip(
+        var traceSelector = new HBox(choice);
+        traceSelector.getStyleClass().add("tab-head");
+        searchField.setId("find-steps");
+        searchField.setPromptText("Find: 12, a host, a field…");
+        searchField.setTooltip(
                 Buttons.tooltip(
                         "Filter steps by action, host, message or changed field"
                                 + " (Ctrl+G). Enter jumps to the next match or to a step"
                                 + " number."));
-        find.textProperty().bindBidirectional(model.wantedProperty());
-        find.setOnAction(_ -> model.goToFound());
-        HBox.setHgrow(find, Priority.ALWAYS);
-        var finding = new HBox(find);
-        finding.getStyleClass().add("tab-head");
-        getChildren().addAll(walk, picks, finding);
+        searchField.textProperty().bindBidirectional(model.queryProperty());
+        searchField.setOnAction(_ -> model.goToNextMatch());
+        HBox.setHgrow(searchField, Priority.ALWAYS);
+        var searchBar = new HBox(searchField);
+        searchBar.getStyleClass().add("tab-head");
+        getChildren().addAll(navigation, traceSelector, searchBar);
         prepareChoice();
-        model.choicesProperty().subscribe(traces -> offer(traces, picks));
-        model.showingProperty().subscribe(now -> choice.setValue(now.orElse(null)));
-        model.selectedProperty().subscribe(_ -> tell());
-        model.stepsProperty().subscribe(_ -> tell());
+        model.choicesProperty().subscribe(traces -> showTraces(traces, traceSelector));
+        model.displayedTraceProperty().subscribe(trace -> choice.setValue(trace.orElse(null)));
+        model.selectedProperty().subscribe(_ -> updatePosition());
+        model.stepsProperty().subscribe(_ -> updatePosition());
     }
 
     /// Takes the focus to where one says which step one looks for.
-    void find() {
-        find.requestFocus();
-        find.selectAll();
+    void focusSearch() {
+        searchField.requestFocus();
+        searchField.selectAll();
     }
 
-    private void offer(List<DisplayedTrace> traces, HBox picks) {
+    private void showTraces(List<DisplayedTrace> traces, HBox traceSelector) {
         choice.getItems().setAll(traces);
-        choice.setValue(model.showingProperty().get().orElse(null));
-        Panes.show(picks, traces.size() > 1);
+        choice.setValue(model.displayedTraceProperty().get().orElse(null));
+        Panes.show(traceSelector, traces.size() > 1);
     }
 
-    private void tell() {
+    private void updatePosition() {
         int last = model.stepsProperty().get().size() - 1;
-        place.setText(
+        positionLabel.setText(
                 "State %d of %d"
                         .formatted(
                                 TraceTree.number(model.selectedProperty().get()),
@@ -109,6 +109,7 @@ final class TraceToolbar extends VBox {
                 .subscribe(picked ->
                         Optional.ofNullable(picked)
                                 .filter(model.choicesProperty().get()::contains)
-                                .ifPresent(p -> model.showingProperty().set(Optional.of(p))));
+                                .ifPresent(
+                                        p -> model.displayedTraceProperty().set(Optional.of(p))));
     }
 }

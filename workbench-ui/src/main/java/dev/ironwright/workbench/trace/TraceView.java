@@ -40,36 +40,36 @@ import java.util.Locale;
 public final class TraceView extends StackPane {
 
     private final TraceViewModel model;
-    private final Tab atomic;
+    private final Tab atomicStepsTab;
     private final StepsView steps;
-    private final TraceToolbar head;
+    private final TraceToolbar header;
     private final VBox left = new VBox();
-    private final SplitPane all;
+    private final SplitPane mainSplit;
     private final SplitPane columns;
-    private final SplitPane below;
+    private final SplitPane bottomSplit;
     private final TabPane tabs;
-    private final List<Node> code;
-    private final List<Node> other;
-    private boolean placed;
+    private final List<Node> codePanes;
+    private final List<Node> comparisonPanes;
+    private boolean dividersPositioned;
 
-    /// @param stored compares with a stored trace
+    /// @param compareWithFile compares with a stored trace
     /// @param diagrams what can be shown instead of the sequence diagram
-    /// @param atomic a tab with its atomic steps
-    /// @param offers what can be done from the selected state on: buttons, and a menu
+    /// @param atomicStepsTab a tab with its atomic steps
+    /// @param commands what can be done from the selected state on: buttons, and a menu
     public TraceView(
             TraceViewModel model,
             ObservableValue<Palette> palette,
-            Command stored,
+            Command compareWithFile,
             List<Diagram> diagrams,
-            Tab atomic,
-            Command... offers) {
+            Tab atomicStepsTab,
+            Command... commands) {
         this.model = model;
-        this.atomic = atomic;
+        this.atomicStepsTab = atomicStepsTab;
         tabs = tabs();
         steps = new StepsView(model);
-        head = new TraceToolbar(model);
+        header = new TraceToolbar(model);
         getStyleClass().add("trace");
-        var none =
+        var placeholder =
                 new EmptyPane(
                         Feather.GIT_COMMIT,
                         "No trace yet",
@@ -77,93 +77,96 @@ public final class TraceView extends StackPane {
                                 + " appear here.");
         var diagram = new SequenceView(model, palette);
         model.specProperty().subscribe((_, _) -> diagram.hidden().clear());
-        columns = above(diagram, diagrams, new CompareMenu(model, stored), offers);
-        code =
+        columns = topRow(diagram, diagrams, new CompareMenu(model, compareWithFile), commands);
+        codePanes =
                 List.of(
                         new CodeSpotView("Model", model.code().modelProperty(), 50),
                         new CodeSpotView("Generated code", model.code().generatedProperty(), 100));
-        other = List.of(new ComparisonView(model, palette, diagram), otherTabs());
-        below = new SplitPane();
-        below.getItems().setAll(code);
-        all = new SplitPane(columns, below);
-        all.setOrientation(Orientation.VERTICAL);
-        Panes.startPositions(all, 0.62);
-        getChildren().addAll(all, none);
-        model.showingProperty()
-                .subscribe(now -> {
-                    Panes.show(none, now.isEmpty());
-                    Panes.show(all, now.isPresent());
-                    placeOnce();
+        comparisonPanes = List.of(new ComparisonView(model, palette, diagram), comparisonTabs());
+        bottomSplit = new SplitPane();
+        bottomSplit.getItems().setAll(codePanes);
+        mainSplit = new SplitPane(columns, bottomSplit);
+        mainSplit.setOrientation(Orientation.VERTICAL);
+        Panes.setInitialDividers(mainSplit, 0.62);
+        getChildren().addAll(mainSplit, placeholder);
+        model.displayedTraceProperty()
+                .subscribe(value -> {
+                    Panes.show(placeholder, value.isEmpty());
+                    Panes.show(mainSplit, value.isPresent());
+                    positionDividersOnce();
                 });
-        model.comparison().shownProperty().subscribe(now -> compare(now.isPresent()));
-        addEventFilter(KeyEvent.KEY_PRESSED, this::walk);
+        model.comparison().shownProperty().subscribe(value -> setComparing(value.isPresent()));
+        addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
     /// Two diagrams above, two states below; or one execution with its code.
-    private void compare(boolean two) {
-        if (two == below.getItems().contains(tabs)) {
+    private void setComparing(boolean comparing) {
+        if (comparing == bottomSplit.getItems().contains(tabs)) {
             return;
         }
-        columns.getItems().removeAll(tabs, other.getFirst());
-        below.getItems().clear();
-        if (two) {
-            columns.getItems().add(other.getFirst());
-            below.getItems().addAll(tabs, other.getLast());
+        columns.getItems().removeAll(tabs, comparisonPanes.getFirst());
+        bottomSplit.getItems().clear();
+        if (comparing) {
+            columns.getItems().add(comparisonPanes.getFirst());
+            bottomSplit.getItems().addAll(tabs, comparisonPanes.getLast());
             columns.setDividerPositions(0.2, 0.6);
         } else {
             columns.getItems().add(tabs);
-            below.getItems().setAll(code);
+            bottomSplit.getItems().setAll(codePanes);
             columns.setDividerPositions(0.23, 0.71);
         }
-        below.setDividerPositions(0.5);
+        bottomSplit.setDividerPositions(0.5);
     }
 
     /// Goes to where one looks for a step.
     public void find() {
-        head.find();
+        header.focusSearch();
     }
 
     /// Takes the focus, so that the arrow keys walk at once.
     public void focus() {
         steps.requestFocus();
-        placeOnce();
+        positionDividersOnce();
     }
 
     /// What is shown first has no size before it is laid out, and shares it out in its own way then.
-    private void placeOnce() {
-        if (!placed
+    private void positionDividersOnce() {
+        if (!dividersPositioned
                 && isVisible()
                 && getScene() != null
-                && model.showingProperty().get().isPresent()) {
-            placed = true;
+                && model.displayedTraceProperty().get().isPresent()) {
+            dividersPositioned = true;
             Panes.afterLayout(
                     this,
                     () ->
                             Panes.afterLayout(
                                     this,
                                     () -> {
-                                        all.setDividerPositions(0.62);
+                                        mainSplit.setDividerPositions(0.62);
                                         columns.setDividerPositions(0.23, 0.71);
                                     }));
         }
     }
 
-    private SplitPane above(
-            SequenceView diagram, List<Diagram> diagrams, CompareMenu compare, Command... offers) {
+    private SplitPane topRow(
+            SequenceView diagram,
+            List<Diagram> diagrams,
+            CompareMenu compare,
+            Command... commands) {
         var menu = new ContextMenu();
         menu.setId("trace-menu");
-        for (var offer : offers) {
-            menu.getItems().add(offer.menuItem());
+        for (var command : commands) {
+            menu.getItems().add(command.menuItem());
         }
         // As a property of the list, the menu would take its keys along when the list is hidden.
-        for (var place : List.of(diagram, steps)) {
-            place.setOnContextMenuRequested(
-                    event -> menu.show(place, event.getScreenX(), event.getScreenY()));
+        for (var source : List.of(diagram, steps)) {
+            source.setOnContextMenuRequested(
+                    event -> menu.show(source, event.getScreenX(), event.getScreenY()));
         }
         var choice = new DiagramChoice("Sequence", diagram, diagrams);
-        var middle = new VBox(diagramHead(diagram, choice, compare, offers), choice.diagrams());
+        var middle = new VBox(diagramHeader(diagram, choice, compare, commands), choice.diagrams());
         VBox.setVgrow(steps, Priority.ALWAYS);
-        left.getChildren().setAll(head, steps);
+        left.getChildren().setAll(header, steps);
         // Room for the numbers of long traces, and for the names of the tabs.
         left.setMinWidth(230);
         tabs.setMinWidth(275);
@@ -171,11 +174,11 @@ public final class TraceView extends StackPane {
         return split;
     }
 
-    private HBox diagramHead(
-            SequenceView diagram, DiagramChoice choice, CompareMenu compare, Command... offers) {
+    private HBox diagramHeader(
+            SequenceView diagram, DiagramChoice choice, CompareMenu compare, Command... commands) {
         var buttons = diagram.buttons();
-        choice.isFirst().subscribe(now -> Panes.show(buttons, now));
-        var head =
+        choice.isFirst().subscribe(value -> Panes.show(buttons, value));
+        var header =
                 new HBox(
                         choice,
                         Panes.spacer(),
@@ -185,14 +188,14 @@ public final class TraceView extends StackPane {
                                 Feather.COPY,
                                 "Copy the trace as text",
                                 () -> CopyField.copy(model.text())));
-        for (var offer : offers) {
-            var button = offer.iconButton();
-            button.setId(offer.name().toLowerCase(Locale.ROOT).replace(' ', '-'));
-            head.getChildren().add(button);
+        for (var command : commands) {
+            var button = command.iconButton();
+            button.setId(command.name().toLowerCase(Locale.ROOT).replace(' ', '-'));
+            header.getChildren().add(button);
         }
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
     private TabPane tabs() {
@@ -200,20 +203,20 @@ public final class TraceView extends StackPane {
         var chains = tab("Chains", new ChainsView(model.chains()));
         var tabs =
                 new TabPane(
-                        tab("State", states()),
+                        tab("State", statePane()),
                         tab("Network", new NetworkView(model)),
                         whyNot,
                         chains,
-                        atomic);
+                        atomicStepsTab);
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().add("state-tabs");
-        whyNot.selectedProperty().subscribe(model.whyNot()::watch);
-        chains.selectedProperty().subscribe(model.chains()::watch);
+        whyNot.selectedProperty().subscribe(model.whyNot()::setVisible);
+        chains.selectedProperty().subscribe(model.chains()::setVisible);
         return tabs;
     }
 
     /// The state of the execution beside this one.
-    private TabPane otherTabs() {
+    private TabPane comparisonTabs() {
         var comparison = model.comparison();
         var tabs =
                 new TabPane(
@@ -224,7 +227,7 @@ public final class TraceView extends StackPane {
         return tabs;
     }
 
-    private VBox states() {
+    private VBox statePane() {
         var state = new StateView(model, model.watches());
         VBox.setVgrow(state, Priority.ALWAYS);
         return new VBox(new WatchListView(model, model.watches()), state);
@@ -234,12 +237,12 @@ public final class TraceView extends StackPane {
         return new Tab(name, content);
     }
 
-    private void walk(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         var typing = event.getTarget() instanceof TextInputControl;
         if (event.isShortcutDown() && !event.isAltDown() && !event.isShiftDown()) {
             switch (event.getCode()) {
-                case UP -> walk(event, () -> model.toChange(false));
-                case DOWN -> walk(event, () -> model.toChange(true));
+                case UP -> navigate(event, () -> model.goToWatchChange(false));
+                case DOWN -> navigate(event, () -> model.goToWatchChange(true));
                 default -> {}
             }
         }
@@ -250,24 +253,24 @@ public final class TraceView extends StackPane {
             return;
         }
         switch (event.getCode()) {
-            case UP -> walk(event, model::previous);
-            case DOWN -> walk(event, model::next);
-            case LEFT -> walkUnless(typing, event, model::previous);
-            case RIGHT -> walkUnless(typing, event, model::next);
-            case HOME -> walkUnless(typing, event, model::first);
-            case END -> walkUnless(typing, event, model::last);
+            case UP -> navigate(event, model::previous);
+            case DOWN -> navigate(event, model::next);
+            case LEFT -> navigateUnless(typing, event, model::previous);
+            case RIGHT -> navigateUnless(typing, event, model::next);
+            case HOME -> navigateUnless(typing, event, model::first);
+            case END -> navigateUnless(typing, event, model::last);
             default -> {}
         }
     }
 
-    private void walkUnless(boolean typing, KeyEvent event, Runnable move) {
+    private void navigateUnless(boolean typing, KeyEvent event, Runnable move) {
         if (!typing) {
-            walk(event, move);
+            navigate(event, move);
         }
     }
 
-    private void walk(KeyEvent event, Runnable move) {
-        if (model.showingProperty().get().isPresent()) {
+    private void navigate(KeyEvent event, Runnable move) {
+        if (model.displayedTraceProperty().get().isPresent()) {
             move.run();
             event.consume();
         }

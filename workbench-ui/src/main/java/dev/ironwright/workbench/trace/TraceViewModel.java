@@ -43,40 +43,41 @@ import java.util.stream.Stream;
 /// Holds the displayed trace and its selected step, and updates the Trace page's panes.
 public final class TraceViewModel extends AbstractTraceSelection {
 
-    private static final int MOST_EARLIER = 5;
+    private static final int MAX_EARLIER_TRACES = 5;
 
     private final ReadOnlyObjectWrapper<List<DisplayedTrace>> choices =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ObjectProperty<Optional<DisplayedTrace>> showing =
+    private final ObjectProperty<Optional<DisplayedTrace>> displayedTrace =
             new SimpleObjectProperty<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<StepRow>> found =
+    private final ReadOnlyObjectWrapper<List<StepRow>> matchingSteps =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final StringProperty wanted = new SimpleStringProperty("");
+    private final StringProperty query = new SimpleStringProperty("");
     private final ReadOnlyStringWrapper spec = new ReadOnlyStringWrapper("");
     private final StepFolding folding = new StepFolding();
     private StepSearch search = new StepSearch(List.of(), List.of());
     private final WatchList watches;
     private final ComparisonViewModel comparison;
-    private final ReadOnlyObjectWrapper<List<Earlier>> earlier =
+    private final ReadOnlyObjectWrapper<List<EarlierTrace>> earlier =
             new ReadOnlyObjectWrapper<>(List.of());
     private final WhyNotViewModel whyNot;
     private final CodeViewModel code;
     private final ChainsViewModel chains;
 
-    public TraceViewModel(Services.WhyNot whyNot, Services.Coder coder, Threads threads) {
+    public TraceViewModel(
+            Services.DisabledActions whyNot, Services.CodeGenerator generator, Threads threads) {
         this.whyNot = new WhyNotViewModel(whyNot, threads);
-        this.code = new CodeViewModel(coder, threads);
+        this.code = new CodeViewModel(generator, threads);
         chains = new ChainsViewModel(threads);
         watches = new WatchList(threads);
         comparison = new ComparisonViewModel(threads, this::selectBoth);
         comparison
                 .divergenceProperty()
-                .subscribe(now -> {
-                    divergence.set(now.intValue());
-                    foldBeside();
+                .subscribe(displayed -> {
+                    divergence.set(displayed.intValue());
+                    foldComparison();
                 });
-        showing.subscribe(this::begin);
-        wanted.subscribe(this::find);
+        displayedTrace.subscribe(this::load);
+        query.subscribe(this::filterSteps);
         spec.subscribe((_, _) -> resetFilters());
     }
 
@@ -93,24 +94,26 @@ public final class TraceViewModel extends AbstractTraceSelection {
         comparison.onlyChangesProperty().set(false);
     }
 
-    /// What steps are looked for; see [#foundProperty].
-    StringProperty wantedProperty() {
-        return wanted;
+    /// What steps are looked for; see [#matchingStepsProperty].
+    StringProperty queryProperty() {
+        return query;
     }
 
     /// The steps in which the wanted words occur; all of them when nothing or a number is wanted.
-    ReadOnlyObjectProperty<List<StepRow>> foundProperty() {
-        return found.getReadOnlyProperty();
+    ReadOnlyObjectProperty<List<StepRow>> matchingStepsProperty() {
+        return matchingSteps.getReadOnlyProperty();
     }
 
-    private void find(String words) {
-        var sought = !words.isBlank() && Ints.tryParse(words.strip()) == null;
-        found.set(sought ? search.matching(words) : folding.shown(steps.get()));
+    private void filterSteps(String text) {
+        var isTextQuery = !text.isBlank() && Ints.tryParse(text.strip()) == null;
+        matchingSteps.set(isTextQuery ? search.matching(text) : folding.visibleRows(steps.get()));
     }
 
     /// The repeated steps that the list shows as one at this step.
     Optional<RepeatedSteps> foldedAt(int step) {
-        return found.get().size() < steps.get().size() ? folding.at(step) : Optional.empty();
+        return matchingSteps.get().size() < steps.get().size()
+                ? folding.foldedAt(step)
+                : Optional.empty();
     }
 
     /// The repeated steps around this one that are shown one by one.
@@ -130,21 +133,21 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// What both do before they differ is shown as one in both diagrams.
-    private void foldBeside() {
+    private void foldComparison() {
         comparison.fold(
                 folding.folded().stream().filter(it -> it.last() < divergence.get()).toList());
     }
 
     private void refold() {
         folded.set(folding.folded());
-        foldBeside();
-        find(wanted.get());
+        foldComparison();
+        filterSteps(query.get());
         refresh();
     }
 
     /// Goes to the step with the wanted number, or to the next one that was found, round the end.
-    void goToFound() {
-        var number = Ints.tryParse(wanted.get().strip());
+    void goToNextMatch() {
+        var number = Ints.tryParse(query.get().strip());
         if (number != null) {
             select(
                     Math.clamp(
@@ -153,11 +156,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
                             Math.max(0, steps.get().size() - 1)));
             return;
         }
-        var all = found.get();
-        all.stream()
+        var items = matchingSteps.get();
+        items.stream()
                 .filter(row -> row.index() > selected.get())
                 .findFirst()
-                .or(() -> all.stream().findFirst())
+                .or(() -> items.stream().findFirst())
                 .ifPresent(row -> select(row.index()));
     }
 
@@ -166,8 +169,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// Goes to the next or previous step that changes the value of the chosen watch expression.
-    void toChange(boolean next) {
-        watches.chosen()
+    void goToWatchChange(boolean next) {
+        watches.selected()
                 .map(it -> next ? it.changeAfter(selected.get()) : it.changeBefore(selected.get()))
                 .ifPresent(step -> step.ifPresent(this::select));
     }
@@ -177,8 +180,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return choices.getReadOnlyProperty();
     }
 
-    public ObjectProperty<Optional<DisplayedTrace>> showingProperty() {
-        return showing;
+    public ObjectProperty<Optional<DisplayedTrace>> displayedTraceProperty() {
+        return displayedTrace;
     }
 
     public WhyNotViewModel whyNot() {
@@ -194,28 +197,28 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// Offers the traces of a run and shows the first of them, standing on its last state.
-    public void offer(List<DisplayedTrace> traces) {
-        showing.get().ifPresent(this::remember);
+    public void showTraces(List<DisplayedTrace> traces) {
+        displayedTrace.get().ifPresent(this::addToHistory);
         choices.set(List.copyOf(traces));
-        showing.set(traces.stream().findFirst());
+        displayedTrace.set(traces.stream().findFirst());
     }
 
     public void clear() {
-        offer(List.of());
+        showTraces(List.of());
     }
 
     /// A previously displayed trace, retained for comparison.
-    record Earlier(DisplayedTrace trace, LocalTime shownUntil) {}
+    record EarlierTrace(DisplayedTrace trace, LocalTime shownUntil) {}
 
     /// Those that were shown before, the last one first.
-    ReadOnlyObjectProperty<List<Earlier>> earlierProperty() {
+    ReadOnlyObjectProperty<List<EarlierTrace>> earlierProperty() {
         return earlier.getReadOnlyProperty();
     }
 
-    private void remember(DisplayedTrace before) {
-        var now = new Earlier(before, LocalTime.now(ZoneId.systemDefault()));
+    private void addToHistory(DisplayedTrace before) {
+        var entry = new EarlierTrace(before, LocalTime.now(ZoneId.systemDefault()));
         var others = earlier.get().stream().filter(it -> !it.trace().equals(before));
-        earlier.set(Stream.concat(Stream.of(now), others).limit(MOST_EARLIER).toList());
+        earlier.set(Stream.concat(Stream.of(entry), others).limit(MAX_EARLIER_TRACES).toList());
     }
 
     ComparisonViewModel comparison() {
@@ -224,10 +227,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     /// Shows another execution beside this one; both are walked together.
     public void compareWith(DisplayedTrace other) {
-        showing.get()
+        displayedTrace
+                .get()
                 .ifPresent(it -> {
                     comparison.show(other, it);
-                    comparison.follow(selected.get());
+                    comparison.selectClamped(selected.get());
                 });
     }
 
@@ -235,11 +239,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
     private void selectBoth(int state) {
         int last = steps.get().size() - 1;
         select(Math.min(state, last));
-        comparison.follow(state);
+        comparison.selectClamped(state);
     }
 
     /// True while this execution has ended and the one beside it goes on.
-    private boolean isAhead() {
+    private boolean isComparisonAhead() {
         return selected.get() == steps.get().size() - 1
                 && comparison.selectedProperty().get() > selected.get();
     }
@@ -247,39 +251,39 @@ public final class TraceViewModel extends AbstractTraceSelection {
     @Override
     public void select(int state) {
         if (state >= 0 && state < steps.get().size() && state != selected.get()) {
-            var hiding = folding.at(state).filter(it -> it.last() != state);
+            var enclosingFold = folding.foldedAt(state).filter(it -> it.last() != state);
             selected.set(state);
-            hiding.ifPresentOrElse(this::toggle, this::refresh);
-            comparison.follow(state);
+            enclosingFold.ifPresentOrElse(this::toggle, this::refresh);
+            comparison.selectClamped(state);
         }
     }
 
     /// The steps of a trace that lead to the selected state.
-    public Trace untilHere(DisplayedTrace of) {
-        var whole = of.trace();
-        return new Trace(whole.initial(), whole.transitions().subList(0, selected.get()));
+    public Trace prefixToSelection(DisplayedTrace displayed) {
+        var fullTrace = displayed.trace();
+        return new Trace(fullTrace.initial(), fullTrace.transitions().subList(0, selected.get()));
     }
 
     public void next() {
         int next = selected.get() + 1;
         if (next < steps.get().size()) {
-            select(folding.at(next).map(RepeatedSteps::last).orElse(next));
+            select(folding.foldedAt(next).map(RepeatedSteps::last).orElse(next));
         } else {
-            comparison.follow(comparison.selectedProperty().get() + 1);
+            comparison.selectClamped(comparison.selectedProperty().get() + 1);
         }
     }
 
     public void previous() {
-        if (isAhead()) {
-            comparison.follow(comparison.selectedProperty().get() - 1);
+        if (isComparisonAhead()) {
+            comparison.selectClamped(comparison.selectedProperty().get() - 1);
         } else {
-            select(first(selected.get()) - 1);
+            select(firstOfFold(selected.get()) - 1);
         }
     }
 
     /// The first of the steps that are shown as this one.
-    private int first(int step) {
-        return folding.at(step).map(RepeatedSteps::first).orElse(step);
+    private int firstOfFold(int step) {
+        return folding.foldedAt(step).map(RepeatedSteps::first).orElse(step);
     }
 
     public void first() {
@@ -292,15 +296,15 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     /// The trace as plain text; empty when there is none.
     public String text() {
-        return showing.get().map(DisplayedTrace::text).orElse("");
+        return displayedTrace.get().map(DisplayedTrace::text).orElse("");
     }
 
-    private void begin(Optional<DisplayedTrace> now) {
-        failing.set(now.filter(DisplayedTrace::endsBadly).isPresent());
+    private void load(Optional<DisplayedTrace> displayed) {
+        failing.set(displayed.filter(DisplayedTrace::endsInFailure).isPresent());
         comparison.clear();
         folding.clear();
         folded.set(List.of());
-        if (now.isEmpty()) {
+        if (displayed.isEmpty()) {
             selected.set(0);
             show(List.of(), List.of());
             sequence.set(Sequence.EMPTY);
@@ -311,53 +315,59 @@ public final class TraceViewModel extends AbstractTraceSelection {
             code.clear();
             return;
         }
-        spec.set(now.get().subject().spec());
-        var trace = now.get().trace();
-        var instance = now.get().subject().instance();
+        spec.set(displayed.get().subject().spec());
+        var trace = displayed.get().trace();
+        var instance = displayed.get().subject().instance();
         selected.set(trace.length() - 1);
-        var rows = StepRow.of(trace, instance, Optional.of(now.get().ending()));
-        var loop = now.get().loop();
+        var rows = StepRow.of(trace, instance, Optional.of(displayed.get().ending()));
+        var loop = displayed.get().loop();
         if (loop.isEmpty()) {
-            folding.begin(rows);
+            folding.load(rows);
         }
-        show(loop.isPresent() ? StepRow.looping(rows, loop.getAsInt()) : rows, trace.states());
-        var alone =
+        show(loop.isPresent() ? StepRow.withCycle(rows, loop.getAsInt()) : rows, trace.states());
+        var diagram =
                 Sequencer.of(trace, instance)
-                        .beginning(StepRow.beginning(Optional.of(now.get().ending())))
+                        .beginning(StepRow.initialTitle(Optional.of(displayed.get().ending())))
                         .looping(loop);
         chains.show(instance, trace.states(), selected.get());
-        watches.follow(now.get().subject().model(), trace.states());
+        watches.evaluateAll(displayed.get().subject().model(), trace.states());
         sequence.set(
-                now.get().beside().map(it -> new SpecificationLane(it).in(alone)).orElse(alone));
+                displayed
+                        .get()
+                        .specificationRun()
+                        .map(it -> new SpecificationLane(it).addTo(diagram))
+                        .orElse(diagram));
         folded.set(folding.folded());
         refresh();
     }
 
-    private void show(List<StepRow> rows, List<GlobalState> all) {
-        search = new StepSearch(rows, all);
+    private void show(List<StepRow> rows, List<GlobalState> items) {
+        search = new StepSearch(rows, items);
         steps.set(rows);
-        wanted.set("");
-        find("");
+        query.set("");
+        filterSteps("");
     }
 
     private void refresh() {
-        showing.get().ifPresent(now -> show(now, selected.get()));
+        displayedTrace.get().ifPresent(displayed -> show(displayed, selected.get()));
     }
 
-    private void show(DisplayedTrace now, int index) {
-        var trace = now.trace();
+    private void show(DisplayedTrace displayed, int index) {
+        var trace = displayed.trace();
         var states = trace.states();
-        var before = before(states);
+        var before = previousState(states);
         var shown = new ArrayList<>(StateCard.of(before, states.get(index)));
-        now.beside().ifPresent(it -> shown.addAll(0, new SpecificationLane(it).cards(index)));
+        displayed
+                .specificationRun()
+                .ifPresent(it -> shown.addAll(0, new SpecificationLane(it).cards(index)));
         cards.set(shown);
         network.set(PacketLine.of(before, states.get(index)));
         chains.select(index);
-        whyNot.select(now.subject().instance(), states.get(index));
+        whyNot.select(displayed.subject().instance(), states.get(index));
         var step =
                 index == 0
                         ? Optional.<Step>empty()
                         : Optional.of(trace.transitions().get(index - 1).step());
-        code.show(now.subject().model(), step);
+        code.show(displayed.subject().model(), step);
     }
 }

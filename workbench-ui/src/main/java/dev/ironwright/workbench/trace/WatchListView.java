@@ -45,18 +45,19 @@ public final class WatchListView extends VBox {
             field.clear();
         });
         getChildren().addAll(field, lines);
-        watches.allProperty().subscribe(_ -> show());
-        watches.chosenProperty().subscribe(_ -> show());
+        watches.watchesProperty().subscribe(_ -> show());
+        watches.selectedProperty().subscribe(_ -> show());
         model.selectedProperty().subscribe(_ -> show());
     }
 
     private void show() {
-        lines.getChildren().setAll(watches.allProperty().get().stream().map(this::line).toList());
+        lines.getChildren()
+                .setAll(watches.watchesProperty().get().stream().map(this::line).toList());
         Panes.show(lines, !lines.getChildren().isEmpty());
     }
 
-    private void toChange(WatchedExpression watch, OptionalInt step) {
-        watches.choose(watch.expression());
+    private void goToChange(WatchedExpression watch, OptionalInt step) {
+        watches.select(watch.expression());
         step.ifPresent(model::select);
     }
 
@@ -64,14 +65,14 @@ public final class WatchListView extends VBox {
         var expression = watch.expression();
         var name = new Label(expression);
         name.getStyleClass().add("watch-name");
-        var wrong = !watch.problem().isEmpty();
+        var invalid = !watch.problem().isEmpty();
         var value =
                 new Label(
-                        wrong
+                        invalid
                                 ? watch.problem()
-                                : watch.at(model.selectedProperty().get()).orElse("…"));
-        value.setWrapText(wrong);
-        value.getStyleClass().add(wrong ? "watch-problem" : "watch-value");
+                                : watch.valueAt(model.selectedProperty().get()).orElse("…"));
+        value.setWrapText(invalid);
+        value.getStyleClass().add(invalid ? "watch-problem" : "watch-value");
         var texts = new VBox(name, value);
         texts.setMinWidth(0);
         HBox.setHgrow(texts, Priority.ALWAYS);
@@ -82,7 +83,7 @@ public final class WatchListView extends VBox {
                                 Feather.ARROW_UP,
                                 "Previous change of " + expression + " (Ctrl+Up)",
                                 () ->
-                                        toChange(
+                                        goToChange(
                                                 watch,
                                                 watch.changeBefore(
                                                         model.selectedProperty().get()))),
@@ -90,7 +91,7 @@ public final class WatchListView extends VBox {
                                 Feather.ARROW_DOWN,
                                 "Next change of " + expression + " (Ctrl+Down)",
                                 () ->
-                                        toChange(
+                                        goToChange(
                                                 watch,
                                                 watch.changeAfter(model.selectedProperty().get()))),
                         Buttons.icon(
@@ -100,8 +101,8 @@ public final class WatchListView extends VBox {
         line.setAlignment(Pos.CENTER_LEFT);
         line.getStyleClass().add("watch-line");
         line.pseudoClassStateChanged(
-                CHOSEN, watches.chosenProperty().get().filter(expression::equals).isPresent());
-        line.setOnMouseClicked(_ -> watches.choose(expression));
+                CHOSEN, watches.selectedProperty().get().filter(expression::equals).isPresent());
+        line.setOnMouseClicked(_ -> watches.select(expression));
         return line;
     }
 }

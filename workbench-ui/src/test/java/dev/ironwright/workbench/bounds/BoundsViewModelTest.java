@@ -24,7 +24,7 @@ class BoundsViewModelTest {
     }
 
     @Test
-    void everyBoundGetsTheFieldOfItsType() {
+    void eachBoundGetsAnInputControlForItsType() {
         assertEquals(
                 List.of(Kind.NUMBER, Kind.NUMBER, Kind.CHECK, Kind.CHOICE, Kind.TEXT),
                 form.fieldsProperty().get().stream().map(BoundField::kind).toList());
@@ -47,13 +47,13 @@ class BoundsViewModelTest {
                     runners | 9     | ''
                     order   | ''    | ''
                     """)
-    void whatDoesNotFitIsSaidWhileTyping(String name, String text, String problem) {
+    void invalidValueIsReportedWhileTyping(String name, String text, String problem) {
         field(name).textProperty().set(text);
         assertEquals(problem, form.problemProperty().get());
     }
 
     @Test
-    void onlyWhatIsChangedIsASetting() {
+    void settingsContainOnlyChangedBounds() {
         assertEquals(Map.of(), form.settingsProperty().get());
         field("runners").textProperty().set("4");
         field("order").textProperty().set("1,2");
@@ -63,36 +63,41 @@ class BoundsViewModelTest {
     }
 
     @Test
-    void aVariantStartsWithItsOwnSettingsAndGoesBackToThem() {
+    void variantSettingsAreTheInitialAndResetValues() {
         show(Map.of("laps", "5"), Map.of());
         assertEquals(Map.of("laps", "5"), form.settingsProperty().get());
-        assertEquals(Map.of(), form.wordsProperty().get(), "the command brings it along");
+        assertEquals(
+                Map.of(), form.commandLineSettingsProperty().get(), "the command brings it along");
         field("laps").textProperty().set("3");
         assertEquals(Map.of(), form.settingsProperty().get());
-        assertEquals(Map.of("laps", "3"), form.wordsProperty().get());
+        assertEquals(Map.of("laps", "3"), form.commandLineSettingsProperty().get());
         form.reset();
         assertEquals(Map.of("laps", "5"), form.settingsProperty().get());
     }
 
     @Test
-    void whatWasPutInSurvivesAnEditOfTheModel() {
+    void enteredValuesSurviveAnEditOfTheModel() {
         field("runners").textProperty().set("5");
         show(Map.of(), form.values());
         assertEquals("5", field("runners").textProperty().get());
     }
 
     @Test
-    void steppingStaysInTheRange() {
-        field("runners").step(-1);
-        field("runners").step(-1);
+    void incrementAndDecrementStayWithinTheAllowedRange() {
+        field("runners").increment(-1);
+        field("runners").increment(-1);
         assertEquals("1", field("runners").textProperty().get());
         field("runners").textProperty().set("nonsense");
-        field("runners").step(1);
+        field("runners").increment(1);
         assertEquals("3", field("runners").textProperty().get());
     }
 
-    private void show(Map<String, String> initial, Map<String, String> keep) {
-        form.show(Model.of(Relay.class).bounds(), initial, keep, Map.of("laps", "How far."));
+    private void show(Map<String, String> initial, Map<String, String> previousValues) {
+        form.show(
+                Model.of(Relay.class).bounds(),
+                initial,
+                previousValues,
+                Map.of("laps", "How far."));
     }
 
     private BoundField field(String name) {

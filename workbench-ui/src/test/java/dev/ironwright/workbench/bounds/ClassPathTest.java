@@ -35,7 +35,7 @@ class ClassPathTest {
             """;
 
     @Test
-    void theWindowLoadsLibrariesAndNamesThemInItsCommand(@TempDir Path folder) throws IOException {
+    void classPathJarsAreLoadedAndAddedToTheCommandLine(@TempDir Path folder) throws IOException {
         var jar = folder.resolve("size.jar");
         try (var out = Files.newOutputStream(jar)) {
             ModelJar.write(

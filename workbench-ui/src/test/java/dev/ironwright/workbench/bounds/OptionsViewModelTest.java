@@ -22,13 +22,13 @@ class OptionsViewModelTest {
     private final OptionsViewModel options = new OptionsViewModel();
 
     @Test
-    void theUsualOptionsAreTheDefaultPlan() {
+    void unchangedOptionsProduceTheDefaultPlan() {
         assertEquals(Plan.DEFAULT, options.plan());
         assertEquals(Map.of(), options.flags().get());
     }
 
     @Test
-    void theCommandLineSaysTheSameAsThePlan() {
+    void limitOptionsAppearInBothPlanAndCommandLine() {
         options.networkProperty().set(Optional.of(Network.ORDERED_LOSSY));
         options.deadlockProperty().set(false);
         options.workersProperty().set("7");
@@ -52,7 +52,7 @@ class OptionsViewModelTest {
     }
 
     @Test
-    void howToSearchIsSaidOnTheCommandLineToo() {
+    void reductionOptionsAppearInBothPlanAndCommandLine() {
         var searching = options.searching();
         searching.symmetryProperty().set(Plan.Symmetry.ON);
         searching.partialOrderProperty().set(Plan.PartialOrder.OFF);
@@ -88,7 +88,8 @@ class OptionsViewModelTest {
                     '' | '' | 0s  | max time: must be a duration such as 60s, 5m or 1h
                     3  | 5  | 60  | ''
                     """)
-    void whatDoesNotFitIsSaid(String depth, String states, String time, String problem) {
+    void invalidLimitProducesAnErrorMessage(
+            String depth, String states, String time, String problem) {
         options.maxDepthProperty().set(depth);
         options.maxStatesProperty().set(states);
         options.maxTimeProperty().set(time);
@@ -104,7 +105,7 @@ class OptionsViewModelTest {
 
     /// What the form shows is what it runs: a time without a unit is one of seconds for both.
     @Test
-    void theCommandLineTakesEveryTimeThatTheFormTakes() {
+    void commandLineAcceptsEveryDurationThatTheFormAccepts() {
         for (var time : List.of("60", "500 ms", "5m")) {
             options.maxTimeProperty().set(time);
             var shown = SearchOptions.of(options.flags().get());

@@ -9,7 +9,7 @@ import java.util.Map;
 class ParameterDocsTest {
 
     @Test
-    void eachParameterHasItsSentenceOnOneLine() {
+    void multilineParamDescriptionsAreJoinedIntoOneLine() {
         assertEquals(
                 Map.of("hosts", "how many there are, at least one", "last", "the end"),
                 ParameterDocs.parameters(

@@ -13,8 +13,8 @@ import java.util.Set;
 class StepsViewModelTest {
 
     @Test
-    void hiddenActionsLastUntilAnotherModelRuns() {
-        var steps = new StepsViewModel(ManualExecutors.atOnce());
+    void hiddenActionsAreResetOnlyWhenAnotherModelRuns() {
+        var steps = new StepsViewModel(ManualExecutors.immediate());
         var relay = Relays.subject();
         steps.begin(relay);
         steps.hidden().add("Hand");

@@ -31,7 +31,7 @@ class JavaTokensTest {
                     /* open                           | COMMENT /* open
                     non-sealed interface              | KEYWORD non-sealed, KEYWORD interface
                     """)
-    void coloursWhatIsToBeColoured(String code, String tokens) {
+    void classifiesKeywordsLiteralsCommentsAndTypes(String code, String tokens) {
         var found =
                 JavaTokens.of(code).stream()
                         .map(t -> t.kind() + " " + code.substring(t.start(), t.end()))
@@ -40,14 +40,14 @@ class JavaTokensTest {
     }
 
     @Test
-    void aTextBlockIsOneString() {
+    void textBlockIsASingleStringToken() {
         var code = "var x = \"\"\"\n  \"quoted\" // not a comment\n  \"\"\"; int y";
         var kinds = JavaTokens.of(code).stream().map(JavaTokens.Token::kind).toList();
         assertEquals(List.of(Kind.KEYWORD, Kind.STRING, Kind.KEYWORD), kinds);
     }
 
     @Test
-    void aLongCommentCostsNoStack() {
+    void longCommentDoesNotOverflowTheStack() {
         var code = "/* " + "x*".repeat(200_000) + "/ int y \"" + "\\\\".repeat(200_000) + "\"";
         assertEquals(3, JavaTokens.of(code).size());
     }

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.workbench.explore.hosts.Choice;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.questions.QuestionsViewModel;
-import dev.ironwright.workbench.services.Exploration.Aim;
+import dev.ironwright.workbench.services.Exploration.Target;
 import dev.ironwright.workbench.services.Services;
 
 import org.junit.jupiter.api.Test;
@@ -27,27 +27,27 @@ import java.util.List;
 
 class ExploreViewModelTest {
 
-    private final ManualExecutors hands = new ManualExecutors();
+    private final ManualExecutors executors = new ManualExecutors();
     private final ExploreViewModel explore =
             new ExploreViewModel(
                     services(),
-                    hands.threads(),
-                    new Outputs(hands.threads(), new QuestionsViewModel()));
+                    executors.threads(),
+                    new Outputs(executors.threads(), new QuestionsViewModel()));
 
     private static Services services() {
         var real = Services.real();
         return new Services(
-                real.shelf(),
+                real.catalog(),
                 _ -> Relays.loaded(),
                 real.check(),
-                real.whyNot(),
-                real.coder(),
+                real.disabledActions(),
+                real.codeGenerator(),
                 real.explore(),
                 real.cluster());
     }
 
     @Test
-    void actionsAreListedHostByHostAndSayWhyNot() {
+    void actionsAreGroupedByHostWithReasonsForDisabledOnes() {
         begin();
         assertEquals(
                 List.of(
@@ -59,15 +59,15 @@ class ExploreViewModelTest {
                         "Refused Hand: has no token",
                         "Refused Take: there is no Pass to receive"),
                 lines());
-        explore.choices().disabledTooProperty().set(false);
+        explore.choices().showDisabledProperty().set(false);
         assertEquals(List.of("Head runner0 1", "Step Hand → runner1  Pass(lap=1)"), lines());
-        explore.choices().disabledTooProperty().set(true);
+        explore.choices().showDisabledProperty().set(true);
         explore.choices().filterProperty().set("runner1 HAS");
         assertEquals(List.of("Head runner1 0", "Refused Hand: has no token"), lines());
     }
 
     @Test
-    void aClickStepsAndTheDiagramGrows() {
+    void takingAStepExtendsTheSequenceDiagram() {
         begin();
         take("Hand");
         take("Take");
@@ -82,19 +82,19 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void aStepOfTheStateBeforeIsNotTaken() {
+    void stepFromAnOutdatedActionListIsIgnored() {
         begin();
         var hand = step("Hand");
         explore.choices().take(hand);
-        assertEquals(Knowing.WAITING, explore.choices().knowingProperty().get());
+        assertEquals(LoadStatus.WAITING, explore.choices().statusProperty().get());
         explore.choices().take(hand);
         settle();
         assertEquals(1, current().depth());
-        assertEquals(Knowing.ALL, explore.choices().knowingProperty().get());
+        assertEquals(LoadStatus.ALL, explore.choices().statusProperty().get());
     }
 
     @Test
-    void packetsAreDeliveredOrDropped() {
+    void inFlightPacketCanBeDroppedOrDelivered() {
         begin();
         take("Hand");
         var packet = explore.choices().packets().get().getFirst();
@@ -107,38 +107,38 @@ class ExploreViewModelTest {
         settle();
         explore.take(explore.choices().packets().get().getFirst().deliveries().getFirst());
         settle();
-        assertEquals(4, explore.visits().orElseThrow().count());
+        assertEquals(4, explore.tree().orElseThrow().count());
     }
 
     @Test
-    void claimsAndGoalsAreSaidAtOnce() {
+    void violationsAndGoalsAreReportedAfterEachStep() {
         begin();
         take("Hand");
         take("Take");
-        var first = current().standing().orElseThrow();
+        var first = current().claimResults().orElseThrow();
         assertEquals(List.of("Started"), first.goals());
-        assertEquals(List.of(), first.broken());
+        assertEquals(List.of(), first.violations());
         for (var action : List.of("Hand", "Take", "Hand", "Take")) {
             take(action);
         }
-        var broken = current().standing().orElseThrow().broken();
-        assertEquals(List.of("NeverTwice"), broken.stream().map(it -> it.property()).toList());
+        var violations = current().claimResults().orElseThrow().violations();
+        assertEquals(List.of("NeverTwice"), violations.stream().map(it -> it.property()).toList());
         assertTrue(explore.path().failingProperty().get());
     }
 
     @Test
-    void theShortestWayIsWalkedToItsEnd() {
+    void shortestPathSearchMovesToTheViolatingState() {
         begin();
         assertEquals(
-                List.of(new Aim.Goal("Started"), new Aim.Failure("NeverTwice")),
-                explore.way().aims());
-        explore.way().seek(new Aim.Failure("NeverTwice"));
+                List.of(new Target.Goal("Started"), new Target.Violation("NeverTwice")),
+                explore.shortestPath().targets());
+        explore.shortestPath().search(new Target.Violation("NeverTwice"));
         settle();
-        var told =
+        var finished =
                 assertInstanceOf(
-                        ShortestPathViewModel.State.Told.class,
-                        explore.way().stateProperty().get());
-        assertEquals("After 4 steps, NeverTwice is violated.", told.text());
+                        ShortestPathViewModel.State.Finished.class,
+                        explore.shortestPath().stateProperty().get());
+        assertEquals("After 4 steps, NeverTwice is violated.", finished.text());
         assertEquals(4, current().depth());
         assertEquals(
                 "./ironwright scenario Relay.java --violation NeverTwice",
@@ -146,28 +146,29 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void aSearchThatWasCancelledSaysNothing() {
+    void cancelledPathSearchReportsNoResult() {
         begin();
-        explore.way().seek(new Aim.Goal("Started"));
-        explore.way().cancel();
+        explore.shortestPath().search(new Target.Goal("Started"));
+        explore.shortestPath().cancel();
         settle();
         assertInstanceOf(
-                ShortestPathViewModel.State.Idle.class, explore.way().stateProperty().get());
+                ShortestPathViewModel.State.Idle.class,
+                explore.shortestPath().stateProperty().get());
         assertEquals(0, current().depth());
     }
 
     @Test
-    void whoHasGoneElsewhereStaysThereWhenAWayIsFound() {
+    void foundPathDoesNotChangePositionIfTheUserHasMoved() {
         begin();
-        explore.way().seek(new Aim.Goal("Started"));
+        explore.shortestPath().search(new Target.Goal("Started"));
         explore.choices().take(step("Hand"));
         settle();
         assertEquals(1, current().depth());
-        assertEquals(3, explore.visits().orElseThrow().count());
+        assertEquals(3, explore.tree().orElseThrow().count());
     }
 
     @Test
-    void aTraceIsGoneOnFrom() {
+    void explorationFromATraceStartsAtItsLastState() {
         explore.begin(Relays.subject(), Relays.lostToken());
         settle();
         assertEquals(4, current().depth());
@@ -178,12 +179,12 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void aScenarioIsSavedWithItsNotesAndOpenedAgain(@TempDir Path folder) throws IOException {
+    void savedScenarioReopensWithItsNotes(@TempDir Path folder) throws IOException {
         begin();
         explore.scenario().titleProperty().set("Once around");
-        explore.scenario().note("runner0 begins");
+        explore.scenario().setNote("runner0 begins");
         take("Hand");
-        explore.scenario().note("it is under way");
+        explore.scenario().setNote("it is under way");
         take("Take");
         var file = folder.resolve("around.scenario");
         explore.scenario().save(file, () -> {});
@@ -202,7 +203,7 @@ class ExploreViewModelTest {
                 Files.readString(file));
         explore.scenario().open(file);
         settle();
-        assertEquals("", explore.scenario().toldProperty().get());
+        assertEquals("", explore.scenario().messageProperty().get());
         assertEquals(0, current().depth());
         assertEquals(List.of("runner0 begins"), current().notes());
         explore.forward();
@@ -212,7 +213,8 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void noStateIsShownBeforeAQuestionAboutTheStart(@TempDir Path folder) throws IOException {
+    void initialStateIsHiddenUntilItsQuizQuestionIsAnswered(@TempDir Path folder)
+            throws IOException {
         var file = folder.resolve("asked.scenario");
         Files.writeString(
                 file,
@@ -227,45 +229,45 @@ class ExploreViewModelTest {
                 """);
         explore.scenario().open(file);
         settle();
-        assertTrue(explore.visits().isEmpty());
+        assertTrue(explore.tree().isEmpty());
         var answers = explore.scenario().questions();
         answers.answer("false");
         settle();
-        assertEquals("false is incorrect.", answers.judgedProperty().get());
+        assertEquals("false is incorrect.", answers.feedbackProperty().get());
         answers.answer("tr(ue");
         settle();
-        assertTrue(answers.judgedProperty().get().startsWith("expected ="));
+        assertTrue(answers.feedbackProperty().get().startsWith("expected ="));
         answers.answer("true");
         settle();
-        assertEquals(1, explore.visits().orElseThrow().path().size());
-        assertTrue(explore.isHeld());
+        assertEquals(1, explore.tree().orElseThrow().path().size());
+        assertTrue(explore.isSearchDisabled());
         answers.answer("0");
         settle();
         assertEquals(1, current().depth());
-        assertFalse(explore.isHeld());
+        assertFalse(explore.isSearchDisabled());
     }
 
     @Test
-    void aScenarioThatCannotBeReadSaysWhere(@TempDir Path folder) throws IOException {
+    void malformedScenarioReportsFileAndLine(@TempDir Path folder) throws IOException {
         var file = folder.resolve("odd.scenario");
         Files.writeString(file, "Odd\n\nmodel: Relay.java\n\nrunner0 Hand\n");
         explore.scenario().open(file);
         settle();
         assertTrue(
-                explore.scenario().toldProperty().get().contains("odd.scenario:5"),
-                explore.scenario().toldProperty()::get);
+                explore.scenario().messageProperty().get().contains("odd.scenario:5"),
+                explore.scenario().messageProperty()::get);
     }
 
     @Test
-    void beginningAnewForgetsTheOldSession() {
+    void restartingExplorationCreatesAnEmptyTree() {
         begin();
         take("Hand");
         var before = current();
         begin();
-        assertEquals(1, explore.visits().orElseThrow().count());
-        explore.go(current());
+        assertEquals(1, explore.tree().orElseThrow().count());
+        explore.moveTo(current());
         assertTrue(current() != before);
-        assertSame(current(), explore.visits().orElseThrow().roots().getFirst());
+        assertSame(current(), explore.tree().orElseThrow().roots().getFirst());
     }
 
     private void begin() {
@@ -274,13 +276,13 @@ class ExploreViewModelTest {
     }
 
     private void settle() {
-        while (hands.work() + hands.show() > 0) {}
-        assertEquals(List.of(), hands.failures());
+        while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
+        assertEquals(List.of(), executors.failures());
         assertEquals("", explore.problemProperty().get());
     }
 
     private ExplorationNode current() {
-        return explore.visits().orElseThrow().current();
+        return explore.tree().orElseThrow().current();
     }
 
     private void take(String action) {
@@ -303,10 +305,11 @@ class ExploreViewModelTest {
         return explore.choices().lines().get().stream()
                 .map(line ->
                         switch (line) {
-                            case Choice.Head(var name, var _, var count) ->
+                            case Choice.Header(var name, var _, var count) ->
                                     "Head " + name + " " + count;
                             case Choice.Step step -> "Step " + step.title() + " " + step.detail();
-                            case Choice.Refused it -> "Refused " + it.title() + ": " + it.reason();
+                            case Choice.DisabledAction it ->
+                                    "Refused " + it.title() + ": " + it.reason();
                         })
                 .toList();
     }

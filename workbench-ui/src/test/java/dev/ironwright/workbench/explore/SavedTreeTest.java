@@ -11,6 +11,7 @@ import dev.ironwright.invariants.scenario.Replay;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.testing.Seeds;
 import dev.ironwright.workbench.explore.steps.Interventions;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
@@ -48,7 +49,7 @@ class SavedTreeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"raft", "viewstamped-replication", "iron-rsl", "iron-kv", "multi-paxos"})
-    void aRandomTreeReopensWhole(String model) throws IOException {
+    void randomTreeIsUnchangedAfterSaveAndReopen(String model) throws IOException {
         roundTrip(model, 1, 40);
     }
 
@@ -56,7 +57,7 @@ class SavedTreeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"raft", "viewstamped-replication", "iron-rsl", "iron-kv", "multi-paxos"})
-    void manyRandomTreesReopenWhole(String model) throws IOException {
+    void largerRandomTreesAreUnchangedAfterSaveAndReopen(String model) throws IOException {
         for (int seed = 2; seed < 8; seed++) {
             roundTrip(model, seed, 60);
         }
@@ -67,42 +68,46 @@ class SavedTreeTest {
         var instance = loaded.model().within(Map.of(), Optional.empty());
         explore.begin(new Subject(spec, loaded, instance, Plan.DEFAULT, ""));
         settle();
-        var random = new SplittableRandom(seed);
+        var random = new SplittableRandom(Seeds.of(seed));
         for (int i = 0; i < moves; i++) {
-            move(random);
+            makeRandomMove(random);
             settle();
         }
-        var tree = explore.visits().orElseThrow();
-        assertTrue(tree.all().stream().anyMatch(ExplorationNode::beyond), "the bounds are left");
+        var tree = explore.tree().orElseThrow();
+        assertTrue(
+                tree.nodes().stream().anyMatch(ExplorationNode::outOfBounds),
+                "the bounds are left");
         assertTrue(tree.count() > tree.path().size(), "there are branches");
-        for (var node : tree.all()) {
-            assertEquals(List.of(), node.standing().orElseThrow().broken());
+        for (var node : tree.nodes()) {
+            assertEquals(List.of(), node.claimResults().orElseThrow().violations());
         }
-        assertTrue(explore.scenario().unsaved().isPresent());
+        assertTrue(explore.scenario().findUnsaved().isPresent());
 
         var file = folder.resolve(seed + ".scenario");
         explore.scenario().save(file, () -> {});
         settle();
-        assertFalse(explore.scenario().unsaved().isPresent());
+        assertFalse(explore.scenario().findUnsaved().isPresent());
         var replayed = new Replay(instance).follow(Scenario.parse("saved", Files.readString(file)));
         assertEquals(List.of(), replayed.problems());
         assertEquals(tree.path().size(), replayed.trace().orElseThrow().length());
 
         explore.scenario().open(file);
         settle();
-        var reopened = explore.visits().orElseThrow();
-        assertEquals("", explore.scenario().toldProperty().get());
+        var reopened = explore.tree().orElseThrow();
+        assertEquals("", explore.scenario().messageProperty().get());
         assertTrue(tree != reopened);
         assertEquals(contents(tree), contents(reopened));
         assertEquals(describe(tree.current()), describe(reopened.current()));
     }
 
-    private void move(SplittableRandom random) {
-        var here = explore.visits().orElseThrow().current();
-        var now = explore.situation().orElseThrow();
-        var host = here.state().hosts().get(random.nextInt(here.state().hosts().size())).id();
+    private void makeRandomMove(SplittableRandom random) {
+        var node = explore.tree().orElseThrow().current();
+        var situation = explore.situation().orElseThrow();
+        var host = node.state().hosts().get(random.nextInt(node.state().hosts().size())).id();
         var triggered =
-                now.offers().stream().filter(it -> it.trigger() != Trigger.AUTOMATIC).toList();
+                situation.offers().stream()
+                        .filter(it -> it.trigger() != Trigger.AUTOMATIC)
+                        .toList();
         switch (random.nextInt(16)) {
             case 0 -> explore.back();
             case 1 ->
@@ -118,11 +123,11 @@ class SavedTreeTest {
                                             ? it.togglingIsolated(host)
                                             : Interventions.NONE);
             case 3 ->
-                    now.inFlight().stream()
+                    situation.inFlight().stream()
                             .findFirst()
                             .ifPresent(it -> explore.hosts().drop(it.packet()));
-            case 4 -> explore.scenario().note("first line\n#@ here\n\nlast line");
-            case 5 -> explore.go(here.way().get(Math.max(0, here.depth() - 3)));
+            case 4 -> explore.scenario().setNote("first line\n#@ here\n\nlast line");
+            case 5 -> explore.moveTo(node.pathFromRoot().get(Math.max(0, node.depth() - 3)));
             case 6, 7 -> explore.playback().deliverAll();
             case 8, 9 -> explore.playback().runUntilQuiet();
             default -> {
@@ -134,7 +139,8 @@ class SavedTreeTest {
     }
 
     private static Object contents(ExplorationTree tree) {
-        return ImmutableMultiset.copyOf(tree.all().stream().map(SavedTreeTest::describe).toList());
+        return ImmutableMultiset.copyOf(
+                tree.nodes().stream().map(SavedTreeTest::describe).toList());
     }
 
     private static Object describe(ExplorationNode node) {
@@ -142,14 +148,14 @@ class SavedTreeTest {
                 node.depth(),
                 node.state().hosts(),
                 Set.copyOf(node.state().network()),
-                node.beyond(),
+                node.outOfBounds(),
                 node.interventions(),
                 node.notes(),
-                node.lost());
+                node.droppedBranches());
     }
 
     private void settle() {
-        while (executors.work() + executors.show() > 0) {}
+        while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
         assertEquals(List.of(), executors.failures());
         assertEquals("", explore.problemProperty().get());
     }

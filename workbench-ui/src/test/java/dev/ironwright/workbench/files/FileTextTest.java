@@ -15,33 +15,33 @@ class FileTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a\n", "\n", "a\r\nb", "a\r\nb\nc\rd\r\n", "\uFEFFa\r\n", "é"})
-    void anUneditedTextIsWrittenAsItWas(String text) throws IOException {
+    void uneditedTextIsWrittenBackByteForByte(String text) throws IOException {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         var read = FileText.of(bytes);
-        assertArrayEquals(bytes, read.with(read.text()).bytes());
+        assertArrayEquals(bytes, read.withText(read.text()).bytes());
     }
 
     @Test
-    void linesThatWereNotEditedKeepTheirEnds() {
+    void uneditedLinesKeepTheirLineEndings() {
         var mixed = FileText.of("one\r\ntwo\nthree\r\nfour\nfive\r\n");
         assertEquals("one\ntwo\nthree\nfour\nfive\n", mixed.text());
         assertEquals(
                 "one\r\ntwo\nTHREE\r\nand\r\nfour\nfive\r\n",
-                mixed.with("one\ntwo\nTHREE\nand\nfour\nfive\n").raw());
-        assertEquals("one\r\nfive\r\nsix", mixed.with("one\nfive\nsix").raw());
-        assertEquals("", mixed.with("").raw());
+                mixed.withText("one\ntwo\nTHREE\nand\nfour\nfive\n").raw());
+        assertEquals("one\r\nfive\r\nsix", mixed.withText("one\nfive\nsix").raw());
+        assertEquals("", mixed.withText("").raw());
     }
 
     @Test
-    void otherEncodingsAreKept() throws IOException {
+    void latin1AndUtf16FilesKeepTheirEncoding() throws IOException {
         var latin = FileText.of("caf\u00e9\n".getBytes(StandardCharsets.ISO_8859_1));
         assertEquals("caf\u00e9\n", latin.text());
         assertArrayEquals(
                 "th\u00e9\n".getBytes(StandardCharsets.ISO_8859_1),
-                latin.with("th\u00e9\n").bytes());
-        assertThrows(IOException.class, () -> latin.with("a \u2192 b").bytes());
+                latin.withText("th\u00e9\n").bytes());
+        assertThrows(IOException.class, () -> latin.withText("a \u2192 b").bytes());
         var wide = ("\uFEFF" + "a\r\n").getBytes(StandardCharsets.UTF_16LE);
         assertEquals("a\n", FileText.of(wide).text());
-        assertArrayEquals(wide, FileText.of(wide).with("a\n").bytes());
+        assertArrayEquals(wide, FileText.of(wide).withText("a\n").bytes());
     }
 }

@@ -19,14 +19,14 @@ class LibraryViewModelTest {
     private final LibraryViewModel library = library();
 
     @Test
-    void protocolsCarryTheirBugs() {
+    void variantsAreListedBelowTheirProtocol() {
         assertEquals(
                 List.of("Protocols", "lock", "paxos", "paxos:forgets-vote", "paxos:own-value"),
-                shown());
+                visibleNames());
     }
 
     @Test
-    void aConfigurationIsNotShownAsABug() {
+    void configurationVariantIsNotListedAsABug() {
         var variants = library.items().get().getFirst().children().getLast().children();
         assertEquals(
                 List.of(Item.Kind.BUG, Item.Kind.CONFIGURATION),
@@ -34,30 +34,30 @@ class LibraryViewModelTest {
     }
 
     @Test
-    void theSearchFindsProtocolsBySentenceAndBugsByName() {
+    void searchMatchesProtocolSummariesAndVariantNames() {
         library.searchProperty().set("RING");
-        assertEquals(List.of("Protocols", "lock"), shown());
+        assertEquals(List.of("Protocols", "lock"), visibleNames());
         library.searchProperty().set("forgets vote");
-        assertEquals(List.of("Protocols", "paxos", "paxos:forgets-vote"), shown());
+        assertEquals(List.of("Protocols", "paxos", "paxos:forgets-vote"), visibleNames());
         library.searchProperty().set("nothing like it");
-        assertEquals(List.of(), shown());
+        assertEquals(List.of(), visibleNames());
     }
 
     @Test
-    void filesUsedLastComeFirstAndAreRemembered() {
-        library.remember("/home/a/One.java");
-        library.remember("/home/a/Two.java");
-        library.remember("/home/a/One.java");
-        assertEquals(List.of("/home/a/One.java", "/home/a/Two.java"), shown().subList(1, 3));
+    void recentFilesAreListedNewestFirstAndPersisted() {
+        library.addRecent("/home/a/One.java");
+        library.addRecent("/home/a/Two.java");
+        library.addRecent("/home/a/One.java");
+        assertEquals(List.of("/home/a/One.java", "/home/a/Two.java"), visibleNames().subList(1, 3));
         assertEquals(
                 "Your models", library().items().get().getFirst().title(), "in the next window");
-        library.forget("/home/a/One.java");
-        library.forget("/home/a/Two.java");
-        assertEquals("Protocols", shown().getFirst());
+        library.removeRecent("/home/a/One.java");
+        library.removeRecent("/home/a/Two.java");
+        assertEquals("Protocols", visibleNames().getFirst());
     }
 
     @Test
-    void aVariantOfABuiltInProtocolIsNoFile() {
+    void variantOfABuiltInProtocolIsNotTreatedAsAFile() {
         assertFalse(library.isFile("paxos"));
         assertFalse(library.isFile("paxos:own-value"));
         assertTrue(library.isFile("Paxos.java"));
@@ -65,7 +65,7 @@ class LibraryViewModelTest {
     }
 
     private LibraryViewModel library() {
-        var made =
+        var created =
                 new LibraryViewModel(
                         () ->
                                 List.of(
@@ -74,17 +74,17 @@ class LibraryViewModelTest {
                                                 "paxos",
                                                 "Agreement.",
                                                 List.of(
-                                                        new LibraryEntry.Edition(
+                                                        new LibraryEntry.VariantInfo(
                                                                 "forgets-vote", "Story.", true),
-                                                        new LibraryEntry.Edition(
+                                                        new LibraryEntry.VariantInfo(
                                                                 "own-value", "Story.", false)))),
                         settings,
-                        ManualExecutors.atOnce());
-        made.load();
-        return made;
+                        ManualExecutors.immediate());
+        created.load();
+        return created;
     }
 
-    private List<String> shown() {
+    private List<String> visibleNames() {
         return library.items().get().stream().flatMap(LibraryViewModelTest::names).toList();
     }
 

@@ -18,25 +18,25 @@ class ManualTest {
     private static final Pattern LINK = Pattern.compile("href=\"([^\":]*)\"");
 
     @Test
-    void everyPageIsThereAndEveryLinkLeadsSomewhere(@TempDir Path folder) throws IOException {
+    void manualContainsEveryPageAndHasNoBrokenLinks(@TempDir Path folder) throws IOException {
         new Manual(name -> Files.newInputStream(DOCS.resolve(name))).writeTo(folder);
         try (var files = Files.list(DOCS)) {
-            var written =
+            var documents =
                     files.map(file -> file.getFileName().toString())
                             .filter(name -> name.endsWith(".md"))
                             .map(name -> name.replace(".md", ""))
                             .sorted()
                             .toList();
-            assertEquals(written, Manual.PAGES.stream().sorted().toList());
+            assertEquals(documents, Manual.PAGES.stream().sorted().toList());
         }
         for (var page : Manual.PAGES) {
             var links = LINK.matcher(Files.readString(folder.resolve(page + ".html")));
             while (links.find()) {
                 var parts = List.of(links.group(1).split("#", 2));
-                var to = parts.getFirst().isEmpty() ? page + ".html" : parts.getFirst();
-                assertTrue(Files.exists(folder.resolve(to)), page + " leads to " + to);
+                var target = parts.getFirst().isEmpty() ? page + ".html" : parts.getFirst();
+                assertTrue(Files.exists(folder.resolve(target)), page + " leads to " + target);
                 if (parts.size() > 1) {
-                    var text = Files.readString(folder.resolve(to));
+                    var text = Files.readString(folder.resolve(target));
                     assertTrue(
                             text.contains("id=\"" + parts.getLast() + "\""),
                             page + " leads to " + links.group(1));

@@ -13,18 +13,18 @@ class NoticesViewModelTest {
     private final NoticesViewModel notices = new NoticesViewModel();
 
     @Test
-    void aFaultKeepsWhatABugReportNeeds() {
-        notices.fault(new IllegalStateException("odd"));
+    void errorNoticeIncludesTheStackTrace() {
+        notices.reportError(new IllegalStateException("odd"));
         var notice = notices.notices().getFirst();
         assertEquals("odd", notice.text());
         assertTrue(notice.details().contains("NoticesViewModelTest"), notice::details);
     }
 
     @Test
-    void informationExpiresAndFaultsStay() {
-        notices.fault(new IllegalStateException("odd"));
-        notices.tell("Saved");
-        notices.tell("long ".repeat(40));
+    void infoNoticesExpireButErrorNoticesDoNot() {
+        notices.reportError(new IllegalStateException("odd"));
+        notices.inform("Saved");
+        notices.inform("long ".repeat(40));
         notices.elapse(Duration.ofSeconds(5));
         assertEquals(3, texts().size());
         notices.elapse(Duration.ofSeconds(5));
@@ -34,18 +34,18 @@ class NoticesViewModelTest {
     }
 
     @Test
-    void aRepeatedNoticeGetsItsFullTimeAgain() {
-        notices.tell("Saved");
+    void repeatingANoticeRestartsItsExpiryTimer() {
+        notices.inform("Saved");
         notices.elapse(Duration.ofSeconds(5));
-        notices.tell("Saved");
+        notices.inform("Saved");
         notices.elapse(Duration.ofSeconds(5));
         assertEquals(List.of("Saved"), texts());
     }
 
     @Test
-    void informationIsDisplacedBeforeAFault() {
-        notices.fault(new IllegalStateException("odd"));
-        List.of("a", "b", "c").forEach(notices::tell);
+    void fullListEvictsInfoNoticesBeforeErrors() {
+        notices.reportError(new IllegalStateException("odd"));
+        List.of("a", "b", "c").forEach(notices::inform);
         assertEquals(List.of("c", "b", "odd"), texts());
     }
 
@@ -54,13 +54,13 @@ class NoticesViewModelTest {
     }
 
     @Test
-    void theSameFaultIsToldOnceAndOldOnesGo() {
+    void duplicateNoticesAreMergedAndOldestAreEvicted() {
         for (int i = 0; i < 9; i++) {
-            notices.fault(new IllegalStateException("odd"));
+            notices.reportError(new IllegalStateException("odd"));
         }
         assertEquals(1, notices.notices().size());
         for (int i = 0; i < 9; i++) {
-            notices.tell("number " + i);
+            notices.inform("number " + i);
         }
         assertEquals(3, notices.notices().size());
         assertEquals("number 8", notices.notices().getFirst().text());

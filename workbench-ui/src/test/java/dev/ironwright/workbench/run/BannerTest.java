@@ -17,9 +17,9 @@ import java.util.Optional;
 class BannerTest {
 
     @Test
-    void holdingSaysWhatItRestsOn() {
-        var summary = words(new Verdict.Holds());
-        assertEquals(Severity.GOOD, summary.mood());
+    void holdsBannerShowsStatisticsAndCoverageWarnings() {
+        var summary = bannerFor(new Verdict.Holds());
+        assertEquals(Severity.GOOD, summary.severity());
         assertEquals(
                 "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is"
                         + " met.",
@@ -35,9 +35,9 @@ class BannerTest {
     }
 
     @Test
-    void stoppingEarlyIsNotHolding() {
-        var summary = words(new Verdict.HoldsWithin(Limit.CANCELLED, 14, List.of("Done")));
-        assertEquals(Severity.CAUTION, summary.mood());
+    void cancelledSearchBannerWarnsThatItIsNotAProof() {
+        var summary = bannerFor(new Verdict.HoldsWithin(Limit.CANCELLED, 14, List.of("Done")));
+        assertEquals(Severity.CAUTION, summary.severity());
         assertEquals(
                 "relay · No violation in all behaviours of up to 14 states; stopped on request.",
                 summary.headline());
@@ -46,9 +46,9 @@ class BannerTest {
     }
 
     @Test
-    void aViolationNamesTheTuple() {
-        var summary = words(Relays.violated());
-        assertEquals(Severity.BAD, summary.mood());
+    void violationBannerShowsTheClaimArguments() {
+        var summary = bannerFor(Relays.violated());
+        assertEquals(Severity.BAD, summary.severity());
         assertEquals(
                 "relay · Violated: NeverTwice[runner=runner1] is false after 4 steps.",
                 summary.headline());
@@ -56,17 +56,17 @@ class BannerTest {
     }
 
     @Test
-    void finishedAndStuckAreTwoVerdicts() {
+    void deadlockBannerExplainsThatTheStateIsNotFinal() {
         assertEquals(
                 "relay · Deadlock: after 4 steps no action is enabled,"
                         + " and the state is not declared Final.",
-                words(new Verdict.Deadlock(Relays.lostToken())).headline());
+                bannerFor(new Verdict.Deadlock(Relays.lostToken())).headline());
     }
 
     @Test
-    void aGoalThatIsNeverReachedIsBad() {
-        var summary = words(new Verdict.Unreached(List.of("Won", "Lost")));
-        assertEquals(Severity.BAD, summary.mood());
+    void unreachedGoalsAreShownAsAFailure() {
+        var summary = bannerFor(new Verdict.Unreached(List.of("Won", "Lost")));
+        assertEquals(Severity.BAD, summary.severity());
         assertEquals(
                 "relay · Not reached: Won and Lost are true"
                         + " in none of the 288 states within the bounds.",
@@ -74,7 +74,7 @@ class BannerTest {
     }
 
     @Test
-    void aMistakeSaysWhereAndTheUsualCause() {
+    void modelErrorBannerShowsLocationAndLikelyCause() {
         var mistake =
                 new Mistake(
                         Mistake.Kind.STEP_THREW,
@@ -86,7 +86,7 @@ class BannerTest {
                                 Optional.of("runner0")),
                         "a step throws nothing: thrown=ArithmeticException",
                         "Guard the division.");
-        var summary = words(new Verdict.Failed(mistake, Optional.empty()));
+        var summary = bannerFor(new Verdict.Failed(mistake, Optional.empty()));
         assertEquals(
                 "relay · Error: a step throws nothing: thrown=ArithmeticException.",
                 summary.headline());
@@ -94,9 +94,10 @@ class BannerTest {
         assertEquals("in Hand   runner0", summary.evidence());
     }
 
-    private static Banner words(Verdict verdict) {
+    private static Banner bannerFor(Verdict verdict) {
         var subject = Relays.subject();
         return Banner.of(
-                subject.name(), subject.document(Relays.decided(Relays.report(verdict))).summary());
+                subject.name(),
+                subject.document(Relays.withoutLiveness(Relays.report(verdict))).summary());
     }
 }

@@ -20,62 +20,63 @@ class BannerViewModelTest {
     private static final String HOLDS =
             "relay · Holds: all 288 states within the bounds satisfy 1 claim, and 1 goal is met.";
 
-    private final ManualExecutors hands = new ManualExecutors();
+    private final ManualExecutors executors = new ManualExecutors();
     private final RunViewModel run =
             new RunViewModel(
-                    (_, _, _) -> Relays.decided(Relays.report(new Verdict.Holds())),
-                    hands.threads());
-    private final SimpleStringProperty opened = new SimpleStringProperty("");
-    private final SimpleStringProperty hindrance = new SimpleStringProperty("");
-    private final ObjectProperty<Optional<Banner>> instead =
+                    (_, _, _) -> Relays.withoutLiveness(Relays.report(new Verdict.Holds())),
+                    executors.threads());
+    private final SimpleStringProperty modelName = new SimpleStringProperty("");
+    private final SimpleStringProperty disabledReason = new SimpleStringProperty("");
+    private final ObjectProperty<Optional<Banner>> pageBanner =
             new SimpleObjectProperty<>(Optional.empty());
-    private final BannerViewModel banner = new BannerViewModel(run, opened, hindrance, instead);
+    private final BannerViewModel banner =
+            new BannerViewModel(run, modelName, disabledReason, pageBanner);
 
     @Test
-    void itAlwaysSaysWhatToDoNext() {
+    void idleBannerShowsWhetherTheModelCanRun() {
         assertEquals("Pick a protocol in the library to begin", headline());
-        opened.set("relay");
+        modelName.set("relay");
         assertEquals("relay is ready", headline());
-        hindrance.set("runners: needs a value");
+        disabledReason.set("runners: needs a value");
         assertEquals("relay cannot run yet", headline());
-        assertEquals("runners: needs a value", banner.words().get().detail());
+        assertEquals("runners: needs a value", banner.banner().get().detail());
     }
 
     @Test
-    void whatThePageShowsComesFirst() {
-        opened.set("relay");
-        instead.set(Optional.of(new Banner(Severity.BAD, "relay evades EverybodyRuns", "", "")));
+    void pageBannerOverridesTheSearchBanner() {
+        modelName.set("relay");
+        pageBanner.set(Optional.of(new Banner(Severity.BAD, "relay evades EverybodyRuns", "", "")));
         assertEquals("relay evades EverybodyRuns", headline());
-        instead.set(Optional.empty());
+        pageBanner.set(Optional.empty());
         assertEquals("relay is ready", headline());
     }
 
     @Test
-    void itFollowsTheRunToItsVerdict() {
+    void bannerShowsRunningPausedStoppingAndVerdict() {
         run.start(Relays.subject());
         assertEquals("Exploring relay", headline());
         run.togglePause();
         assertEquals("relay is paused", headline());
-        assertEquals(Severity.WAITING, banner.words().get().mood());
+        assertEquals(Severity.WAITING, banner.banner().get().severity());
         run.stop();
         assertEquals("Stopping relay", headline());
-        hands.work();
-        hands.show();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
         assertEquals(HOLDS, headline());
-        assertEquals(Severity.GOOD, banner.words().get().mood());
+        assertEquals(Severity.GOOD, banner.banner().get().severity());
     }
 
     @Test
-    void aResultOfAnotherTextIsNoVerdict() {
+    void verdictIsMarkedOutdatedAfterAnEdit() {
         run.start(Relays.subject());
-        hands.work();
-        hands.show();
-        run.outdate();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        run.markOutdated();
         assertEquals("Before your last changes: " + HOLDS, headline());
-        assertEquals(Severity.NEUTRAL, banner.words().get().mood());
+        assertEquals(Severity.NEUTRAL, banner.banner().get().severity());
     }
 
     private String headline() {
-        return banner.words().get().headline();
+        return banner.banner().get().headline();
     }
 }

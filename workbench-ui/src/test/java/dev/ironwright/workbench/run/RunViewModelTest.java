@@ -22,11 +22,11 @@ class RunViewModelTest {
     private static final Subject SUBJECT = Relays.subject();
     private static final Report HOLDS = Relays.report(new Verdict.Holds());
 
-    private final ManualExecutors hands = new ManualExecutors();
+    private final ManualExecutors executors = new ManualExecutors();
     private Optional<Control> control = Optional.empty();
 
     @Test
-    void aFastRunPostsToTheFxThreadOnce() {
+    void rapidProgressReportsAreCoalescedIntoOneUpdate() {
         var run =
                 run(listener -> {
                     for (int i = 1; i <= 1000; i++) {
@@ -35,15 +35,15 @@ class RunViewModelTest {
                     return HOLDS;
                 });
         run.start(SUBJECT);
-        hands.work();
-        assertEquals(2, hands.show(), "the newest photograph and the report");
+        executors.runBackgroundTasks();
+        assertEquals(2, executors.runFxTasks(), "the newest photograph and the report");
         assertEquals(2, run.history().points().size());
         assertEquals(1000, run.history().points().getFirst().distinct());
         assertInstanceOf(RunState.Finished.class, run.stateProperty().get());
     }
 
     @Test
-    void pausingAndStoppingReachTheSearch() {
+    void pauseAndStopAreForwardedToTheSearch() {
         var run = run(_ -> HOLDS);
         run.start(SUBJECT);
         run.togglePause();
@@ -53,67 +53,67 @@ class RunViewModelTest {
         run.togglePause();
         run.stop();
         assertTrue(run.running().get());
-        hands.work();
+        executors.runBackgroundTasks();
         assertTrue(control.orElseThrow().stopped());
         assertFalse(control.orElseThrow().proceed(), "a stopped search does not go on");
-        hands.show();
+        executors.runFxTasks();
         assertFalse(run.running().get());
     }
 
     @Test
-    void aSecondRunWaitsForTheFirst() {
+    void startIsIgnoredWhileASearchIsRunning() {
         var run = run(_ -> HOLDS);
         run.start(SUBJECT);
         run.start(SUBJECT);
-        assertEquals(1, hands.work());
+        assertEquals(1, executors.runBackgroundTasks());
     }
 
     @Test
-    void whatTheEngineThrowsIsShown() {
+    void engineExceptionSetsTheCrashedState() {
         var run =
                 run(_ -> {
                     throw new IllegalStateException("out of luck");
                 });
         run.start(SUBJECT);
-        hands.work();
-        hands.show();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
         var crashed = assertInstanceOf(RunState.Crashed.class, run.stateProperty().get());
         assertEquals("out of luck", crashed.thrown().getMessage());
     }
 
     @Test
-    void anEditMakesTheResultOutdatedUntilTheNextRun() {
+    void editMakesTheResultOutdatedUntilTheNextRun() {
         var run = run(_ -> HOLDS);
-        run.outdate();
+        run.markOutdated();
         assertFalse(run.outdatedProperty().get(), "nothing was run");
         run.start(SUBJECT);
-        hands.work();
-        hands.show();
-        run.outdate();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        run.markOutdated();
         assertTrue(run.outdatedProperty().get());
         run.start(SUBJECT);
         assertFalse(run.outdatedProperty().get());
     }
 
     @Test
-    void openingAnotherModelForgetsAResultButNotASearch() {
+    void clearResultDiscardsAFinishedSearchButNotARunningOne() {
         var run = run(_ -> HOLDS);
         run.start(SUBJECT);
-        run.forget();
+        run.clearResult();
         assertTrue(run.running().get());
-        hands.work();
-        hands.show();
-        run.forget();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        run.clearResult();
         assertInstanceOf(RunState.Idle.class, run.stateProperty().get());
     }
 
     private RunViewModel run(Function<Progress.Listener, Report> search) {
         return new RunViewModel(
-                (_, mine, listener) -> {
-                    control = Optional.of(mine);
-                    return Relays.decided(search.apply(listener));
+                (_, searchControl, listener) -> {
+                    control = Optional.of(searchControl);
+                    return Relays.withoutLiveness(search.apply(listener));
                 },
-                hands.threads());
+                executors.threads());
     }
 
     private static Progress snapshot(long distinct) {

@@ -18,12 +18,12 @@ class StatisticTilesTest {
 
     @ParameterizedTest(name = "an axis for {0} ends at {1}")
     @CsvSource({"0, 4", "3, 4", "11, 12", "446281, 600000", "99, 100", "850, 1000"})
-    void axesEndAtRoundNumbers(double most, double end) {
-        assertEquals(end, AxisScale.nice(most));
+    void chartAxisEndsAtARoundNumber(double most, double end) {
+        assertEquals(end, AxisScale.roundedMaximum(most));
     }
 
     @Test
-    void aLongSearchIsKeptInABoundedNumberOfPoints() {
+    void historyOfALongSearchHasABoundedNumberOfPoints() {
         var history = new SearchHistory();
         for (int i = 1; i <= 100_000; i++) {
             history.add(new Census(i, i, 1, 0, 0, Duration.ofMillis(100L * i)));
@@ -35,7 +35,7 @@ class StatisticTilesTest {
     }
 
     @Test
-    void whatNeverHappenedIsMarked() {
+    void coverageFlagsActionsAndClaimsThatWereNeverUsed() {
         var rows = CoverageRow.of(Relays.report(new Verdict.Holds()));
         assertEquals(
                 List.of(

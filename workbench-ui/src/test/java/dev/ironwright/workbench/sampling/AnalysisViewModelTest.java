@@ -16,61 +16,62 @@ import java.util.List;
 
 class AnalysisViewModelTest {
 
-    private final ManualExecutors hands = new ManualExecutors();
-    private final AnalysisViewModel model = new AnalysisViewModel(hands.threads());
+    private final ManualExecutors executors = new ManualExecutors();
+    private final AnalysisViewModel model = new AnalysisViewModel(executors.threads());
 
     @Test
     void onlyTheNewestProgressIsShown() {
-        model.ask(
+        model.start(
                 "Walking",
                 (_, progress) -> {
                     progress.accept("1 walk");
                     progress.accept("2 walks");
                     return List.of(ReportLine.of(Style.TEXT, "done"));
                 });
-        assertEquals("Walking", model.doingProperty().get());
+        assertEquals("Walking", model.statusProperty().get());
         assertTrue(model.working().get());
-        hands.work();
-        assertEquals(2, hands.show(), "one for the progress, one for the end");
-        assertEquals("done", model.toldProperty().get().getFirst().text());
+        executors.runBackgroundTasks();
+        assertEquals(2, executors.runFxTasks(), "one for the progress, one for the end");
+        assertEquals("done", model.reportProperty().get().getFirst().text());
         assertFalse(model.working().get());
     }
 
     @Test
-    void whatIsForgottenTellsNothingLater() {
-        model.ask("Walking", (_, _) -> List.of(ReportLine.of(Style.TEXT, "of another model")));
+    void clearedAnalysisDiscardsItsLateResult() {
+        model.start("Walking", (_, _) -> List.of(ReportLine.of(Style.TEXT, "of another model")));
         model.clear();
-        hands.work();
-        hands.show();
-        assertEquals(List.of(), model.toldProperty().get());
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(List.of(), model.reportProperty().get());
     }
 
     @Test
-    void cancellingAsksTheJobToEnd() {
-        model.ask(
+    void cancelStopsTheAnalysisAndKeepsItsPartialReport() {
+        model.start(
                 "Walking",
                 (control, _) ->
                         List.of(ReportLine.of(Style.TEXT, "goes on: " + control.proceed())));
         model.cancel();
-        hands.work();
-        hands.show();
-        assertEquals("goes on: false", model.toldProperty().get().getFirst().text());
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals("goes on: false", model.reportProperty().get().getFirst().text());
     }
 
     @Test
-    void whatFailsIsTold() {
-        model.ask(
+    void exceptionMessageIsShownAsTheReport() {
+        model.start(
                 "Walking",
                 (_, _) -> {
                     throw new IllegalArgumentException("no walk here");
                 });
-        hands.work();
-        hands.show();
-        assertEquals(List.of(ReportLine.of(Style.BAD, "no walk here")), model.toldProperty().get());
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(
+                List.of(ReportLine.of(Style.BAD, "no walk here")), model.reportProperty().get());
     }
 
     @Test
-    void aWalkWithoutASeedGetsOneThatTheCommandLineNames() {
+    void blankSimulationSeedIsGeneratedAndShownInTheCommandLine() {
         var form = new WalkFormViewModel(() -> 42);
         form.guidedProperty().set(false);
         assertEquals(

@@ -13,65 +13,65 @@ import java.util.List;
 
 class BackgroundJobTest {
 
-    private final ManualExecutors hands = new ManualExecutors();
-    private final BackgroundJob<Integer> job = new BackgroundJob<>(hands.threads());
-    private final List<String> heard = new ArrayList<>();
+    private final ManualExecutors executors = new ManualExecutors();
+    private final BackgroundJob<Integer> job = new BackgroundJob<>(executors.threads());
+    private final List<String> received = new ArrayList<>();
 
     @Test
-    void tellsTheNewestReportAndThenTheAnswer() {
+    void deliversLatestProgressBeforeTheResult() {
         start("one");
-        hands.work();
-        hands.show();
-        assertEquals(List.of("one 2", "one done"), heard);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(List.of("one 2", "one done"), received);
     }
 
     @Test
-    void onlyTheLatestRunIsHeard() {
+    void onlyTheLatestRunDeliversResults() {
         start("one");
         start("two");
-        hands.work();
-        hands.show();
-        assertEquals(List.of("two 2", "two done"), heard);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(List.of("two 2", "two done"), received);
     }
 
     @Test
-    void aDroppedRunIsStoppedAndNotHeard() {
+    void discardedRunIsStoppedAndDeliversNothing() {
         start("one");
         var control = job.control();
-        job.drop();
-        hands.work();
-        hands.show();
+        job.discard();
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
         assertTrue(control.stopped());
-        assertEquals(List.of(), heard);
+        assertEquals(List.of(), received);
     }
 
     @Test
-    void whatTheWorkThrowsIsToldOnce() {
+    void exceptionIsReportedExactlyOnce() {
         job.start(
                 (_, _) -> {
                     throw new IllegalStateException("broken");
                 },
                 _ -> {},
-                _ -> heard.add("done"),
-                thrown -> heard.add(thrown.getMessage()));
-        hands.work();
-        hands.show();
-        assertEquals(List.of("broken"), heard);
-        assertEquals(List.of(), hands.failures());
+                _ -> received.add("done"),
+                thrown -> received.add(thrown.getMessage()));
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(List.of("broken"), received);
+        assertEquals(List.of(), executors.failures());
     }
 
     @Test
-    void addedTasksBecomeStaleWithTheirRun() {
-        job.add(() -> "stale", heard::add, hands.failures()::add);
-        job.add(() -> List.<String>of().getFirst(), heard::add, hands.failures()::add);
+    void startingANewRunDiscardsTasksAddedToTheOldOne() {
+        job.add(() -> "stale", received::add, executors.failures()::add);
+        job.add(() -> List.<String>of().getFirst(), received::add, executors.failures()::add);
         var first = job.stillCurrent();
-        job.start(() -> "started", heard::add);
+        job.start(() -> "started", received::add);
         var second = job.stillCurrent();
-        job.add(() -> "added", heard::add, hands.failures()::add);
-        hands.work();
-        hands.show();
-        assertEquals(List.of("started", "added"), heard);
-        assertEquals(List.of(), hands.failures());
+        job.add(() -> "added", received::add, executors.failures()::add);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(List.of("started", "added"), received);
+        assertEquals(List.of(), executors.failures());
         assertFalse(first.getAsBoolean());
         assertTrue(second.getAsBoolean());
     }
@@ -83,8 +83,8 @@ class BackgroundJobTest {
                     progress.accept(2);
                     return "done";
                 },
-                report -> heard.add(name + " " + report),
-                answer -> heard.add(name + " " + answer),
-                thrown -> heard.add(name + " " + thrown));
+                report -> received.add(name + " " + report),
+                result -> received.add(name + " " + result),
+                thrown -> received.add(name + " " + thrown));
     }
 }

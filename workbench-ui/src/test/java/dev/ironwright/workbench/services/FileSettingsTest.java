@@ -15,54 +15,54 @@ import java.util.Optional;
 
 class FileSettingsTest {
 
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     @Test
-    void whatWasPutIsThereInTheNextStart(@TempDir Path folder) {
+    void settingsPersistAcrossRestarts(@TempDir Path folder) {
         var file = folder.resolve("deep").resolve("window.properties");
-        var settings = new FileSettings(file, complaints::add);
+        var settings = new FileSettings(file, errors::add);
         settings.put("theme", "dark");
-        settings.putAll("recent", List.of("/a b/Ü.java", "c"));
-        var next = new FileSettings(file, complaints::add);
+        settings.putList("recent", List.of("/a b/Ü.java", "c"));
+        var next = new FileSettings(file, errors::add);
         assertEquals(Optional.of("dark"), next.get("theme"));
-        assertEquals(List.of("/a b/Ü.java", "c"), next.all("recent"));
-        assertEquals(List.of(), complaints);
+        assertEquals(List.of("/a b/Ü.java", "c"), next.getList("recent"));
+        assertEquals(List.of(), errors);
     }
 
     @Test
-    void twoWindowsKeepWhatEachOtherPut(@TempDir Path folder) {
+    void twoWindowsDoNotOverwriteEachOthersSettings(@TempDir Path folder) {
         var file = folder.resolve("window.properties");
-        var one = new FileSettings(file, complaints::add);
-        var other = new FileSettings(file, complaints::add);
-        one.put("recent", "One.java");
-        other.put("theme", "dark");
-        var next = new FileSettings(file, complaints::add);
+        var first = new FileSettings(file, errors::add);
+        var second = new FileSettings(file, errors::add);
+        first.put("recent", "One.java");
+        second.put("theme", "dark");
+        var next = new FileSettings(file, errors::add);
         assertEquals(Optional.of("One.java"), next.get("recent"));
         assertEquals(Optional.of("dark"), next.get("theme"));
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsComplainedAboutOnce(@TempDir Path folder) throws IOException {
+    void unwritableSettingsFileIsReportedOnce(@TempDir Path folder) throws IOException {
         var occupied = folder.resolve("occupied");
         Files.writeString(occupied, "a file where a folder is wanted");
-        var settings = new FileSettings(occupied.resolve("window.properties"), complaints::add);
+        var settings = new FileSettings(occupied.resolve("window.properties"), errors::add);
         settings.put("theme", "dark");
         settings.put("theme", "light");
-        assertEquals(1, complaints.size());
+        assertEquals(1, errors.size());
         assertEquals(Optional.of("light"), settings.get("theme"));
     }
 
     @Test
-    void theUsualPlaceIsTheSystems() {
+    void defaultLocationFollowsPlatformConventions() {
         var home = Path.of("/home/ada");
         assertEquals(
                 Path.of("/home/ada/.config/ironwright/window.properties"),
-                FileSettings.usualPlace(Map.of(), home, "Linux"));
+                FileSettings.defaultLocation(Map.of(), home, "Linux"));
         assertEquals(
                 Path.of("/cfg/ironwright/window.properties"),
-                FileSettings.usualPlace(Map.of("XDG_CONFIG_HOME", "/cfg"), home, "Linux"));
+                FileSettings.defaultLocation(Map.of("XDG_CONFIG_HOME", "/cfg"), home, "Linux"));
         assertEquals(
                 Path.of("/home/ada/Library/Application Support/ironwright/window.properties"),
-                FileSettings.usualPlace(Map.of(), home, "Mac OS X"));
+                FileSettings.defaultLocation(Map.of(), home, "Mac OS X"));
     }
 }

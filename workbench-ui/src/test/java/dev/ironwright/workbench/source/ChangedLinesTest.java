@@ -13,7 +13,7 @@ import java.util.Optional;
 class ChangedLinesTest {
 
     @Test
-    void theLinesOfABugAreFoundWhateverTheirIndentation() {
+    void patchedLinesAreFoundRegardlessOfIndentation() {
         var variant =
                 new Variant(
                         "bug",

@@ -25,8 +25,8 @@ class SourceViewModelTest {
 
     @TempDir private Path folder;
     private Path file = Path.of("");
-    private final ManualExecutors hands = new ManualExecutors();
-    private final SourceViewModel source = new SourceViewModel(Loader::load, hands.threads());
+    private final ManualExecutors executors = new ManualExecutors();
+    private final SourceViewModel source = new SourceViewModel(Loader::load, executors.threads());
 
     @BeforeEach
     void writeARelay() throws IOException {
@@ -35,22 +35,22 @@ class SourceViewModelTest {
     }
 
     @Test
-    void aFileIsOpenedCompiledAndWritable() {
+    void openedFileIsCompiledAndWritable() {
         open(file.toString());
         assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
-        assertEquals(Optional.of(file), source.homeProperty().get());
+        assertEquals(Optional.of(file), source.saveLocationProperty().get());
         assertEquals(List.of(), source.problemsProperty().get());
     }
 
     @Test
-    void aBuiltInProtocolIsReadOnly() {
+    void builtInProtocolIsReadOnly() {
         open("lock");
-        assertEquals(Optional.empty(), source.homeProperty().get());
+        assertEquals(Optional.empty(), source.saveLocationProperty().get());
         assertEquals("Lock.java", source.fileProperty().get().orElseThrow().shortName());
     }
 
     @Test
-    void savingWritesAndCompilesAndMarksErrors() throws IOException {
+    void saveWritesTheFileAndReportsCompileErrors() throws IOException {
         open(file.toString());
         var broken = Relays.text().replace("return skip(\"has no token\");", "return skip(7);");
         edit(broken);
@@ -68,7 +68,7 @@ class SourceViewModelTest {
     }
 
     @Test
-    void aFileThatDoesNotCompileIsStillShown() throws IOException {
+    void fileWithCompileErrorsIsStillShown() throws IOException {
         Files.writeString(file, "public class Relay {");
         open(file.toString());
         assertEquals(
@@ -78,7 +78,7 @@ class SourceViewModelTest {
     }
 
     @Test
-    void aModellersMistakeIsMarkedWhereItIs() throws IOException {
+    void modelErrorIsReportedWithFileAndLine() throws IOException {
         var text = Relays.text().replace("boolean token, long had", "boolean token, int[] had");
         Files.writeString(
                 file, text.replace("self.had", "self.had[0]").replace("had < 2", "had[0] < 2"));
@@ -90,9 +90,10 @@ class SourceViewModelTest {
     }
 
     @Test
-    void aFolderIsOpenedWholeAndSavedFileByFile() throws IOException {
-        var more = folder.resolve("More.java");
-        Files.writeString(more, "package dev.ironwright.workbench.fixtures;\nclass More {}\n");
+    void folderOpensAllSourcesAndSavesTheEditedFile() throws IOException {
+        var secondFile = folder.resolve("More.java");
+        Files.writeString(
+                secondFile, "package dev.ironwright.workbench.fixtures;\nclass More {}\n");
         open(folder.toString());
         assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
         assertEquals(
@@ -102,19 +103,19 @@ class SourceViewModelTest {
         edit("package dev.ironwright.workbench.fixtures;\nclass More { int x }\n");
         source.save();
         settle();
-        assertTrue(Files.readString(more).contains("int x"));
-        assertEquals(more.toString(), source.problemsProperty().get().getFirst().file());
+        assertTrue(Files.readString(secondFile).contains("int x"));
+        assertEquals(secondFile.toString(), source.problemsProperty().get().getFirst().file());
     }
 
     @Test
-    void whatIsNotThereIsSaid() {
+    void unknownModelNameIsReportedAsALoadError() {
         open("no-such-protocol");
         var broken = assertInstanceOf(ModelState.Broken.class, source.stateProperty().get());
         assertTrue(broken.reason().contains("no-such-protocol"), broken::reason);
     }
 
     @Test
-    void anAnswerToAnEarlierClickIsDropped() {
+    void openingASecondModelDiscardsThePendingLoad() {
         source.open("lock");
         source.open(file.toString());
         settle();
@@ -122,34 +123,35 @@ class SourceViewModelTest {
     }
 
     @Test
-    void whatAnotherProgramChangedIsReadAnewWhenNothingWasEdited() throws IOException {
+    void externalChangeIsReloadedWhenThereAreNoEdits() throws IOException {
         open(file.toString());
         Files.writeString(file, Relays.text() + "// theirs\n");
-        look();
+        poll();
         assertTrue(text().endsWith("// theirs\n"));
         assertFalse(source.dirtyProperty().get());
         assertInstanceOf(ModelState.Ready.class, source.stateProperty().get());
         var models = new ArrayList<Loaded>();
         Files.writeString(file, Relays.text());
-        source.current(models::add);
+        source.withCurrentModel(models::add);
         settle();
         assertEquals(Relays.text(), models.getFirst().sources().files().getFirst().text());
     }
 
     @Test
-    void nothingIsSavedOverWhatAnotherProgramWrote() throws IOException {
+    void saveDoesNotOverwriteAnExternalChangeUntilConfirmed() throws IOException {
         open(file.toString());
         edit(Relays.text() + "// mine\n");
         Files.writeString(file, Relays.text() + "// theirs\n");
         source.save();
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"));
-        var clash = source.clashingProperty().get().orElseThrow();
-        assertInstanceOf(EditConflict.Changed.class, clash.clashProperty().get().orElseThrow());
+        var conflict = source.conflictingFileProperty().get().orElseThrow();
+        assertInstanceOf(
+                EditConflict.Changed.class, conflict.conflictProperty().get().orElseThrow());
         source.save();
         settle();
         assertTrue(Files.readString(file).endsWith("// theirs\n"), "not the second time either");
-        source.keepMine(clash);
+        source.keepMine(conflict);
         source.save();
         settle();
         assertTrue(Files.readString(file).endsWith("// mine\n"));
@@ -157,7 +159,7 @@ class SourceViewModelTest {
     }
 
     @Test
-    void theSameChangeInBothIsNoClash() throws IOException {
+    void identicalExternalChangeIsNotAConflict() throws IOException {
         open(file.toString());
         edit(Relays.text() + "// same\n");
         Files.writeString(file, Relays.text() + "// same\n");
@@ -168,15 +170,15 @@ class SourceViewModelTest {
     }
 
     @Test
-    void aFileThatWasDeletedIsNotWrittenAgainUnasked() throws IOException {
+    void deletedFileIsRecreatedOnlyAfterConfirmation() throws IOException {
         open(file.toString());
         Files.delete(file);
-        look();
+        poll();
         assertTrue(source.dirtyProperty().get());
         source.save();
         settle();
         assertFalse(Files.exists(file));
-        source.keepMine(source.clashingProperty().get().orElseThrow());
+        source.keepMine(source.conflictingFileProperty().get().orElseThrow());
         source.save();
         settle();
         assertEquals(Relays.text(), Files.readString(file));
@@ -184,41 +186,43 @@ class SourceViewModelTest {
     }
 
     @Test
-    void filesOfAFolderComeAndGo() throws IOException {
-        var more = folder.resolve("More.java");
-        Files.writeString(more, "package dev.ironwright.workbench.fixtures;\nclass More {}\n");
+    void fileListFollowsExternalRenamesButKeepsEditedFiles() throws IOException {
+        var secondFile = folder.resolve("More.java");
+        Files.writeString(
+                secondFile, "package dev.ironwright.workbench.fixtures;\nclass More {}\n");
         open(folder.toString());
-        Files.move(more, folder.resolve("Other.java"));
-        look();
+        Files.move(secondFile, folder.resolve("Other.java"));
+        poll();
         assertEquals(List.of("Other.java", "Relay.java"), names());
         source.show("Other.java");
         edit("package dev.ironwright.workbench.fixtures;\nclass Mine {}\n");
         Files.delete(folder.resolve("Other.java"));
-        look();
+        poll();
         assertEquals(List.of("Other.java", "Relay.java"), names(), "what was edited stays");
         assertTrue(text().contains("class Mine"));
-        source.letGo(source.clashingProperty().get().orElseThrow());
+        source.closeFile(source.conflictingFileProperty().get().orElseThrow());
         settle();
         assertEquals(List.of("Relay.java"), names());
         assertFalse(source.dirtyProperty().get());
     }
 
     @Test
-    void aFileThatBecameUnreadableKeepsItsText() throws IOException {
+    void editorKeepsItsTextWhenTheFileBecomesUnreadable() throws IOException {
         open(file.toString());
         Files.delete(file);
         Files.createDirectory(file);
         edit("changed");
         source.save();
         settle();
-        var clash = source.clashingProperty().get().orElseThrow().clashProperty().get();
-        assertInstanceOf(EditConflict.Unreadable.class, clash.orElseThrow());
+        var conflict =
+                source.conflictingFileProperty().get().orElseThrow().conflictProperty().get();
+        assertInstanceOf(EditConflict.Unreadable.class, conflict.orElseThrow());
         assertEquals("changed", text());
         assertTrue(Files.isDirectory(file));
     }
 
     @Test
-    void lineEndsAndEncodingStay() throws IOException {
+    void savePreservesLineEndingsAndByteOrderMark() throws IOException {
         var windows = "\uFEFF" + Relays.text().replace("\n", "\r\n").stripTrailing();
         Files.writeString(file, windows);
         open(file.toString());
@@ -231,7 +235,7 @@ class SourceViewModelTest {
     }
 
     @Test
-    void savingHandsOverTheModelWhenItCompiles() {
+    void saveInvokesCallbackOnlyIfTheModelCompiles() {
         open(file.toString());
         var models = new ArrayList<Loaded>();
         source.save(models::add);
@@ -247,8 +251,8 @@ class SourceViewModelTest {
         return source.filesProperty().get().stream().map(OpenFile::shortName).toList();
     }
 
-    private void look() {
-        source.look();
+    private void poll() {
+        source.pollForChanges();
         settle();
     }
 
@@ -258,7 +262,7 @@ class SourceViewModelTest {
     }
 
     private void settle() {
-        while (hands.work() + hands.show() > 0) {}
+        while (executors.runBackgroundTasks() + executors.runFxTasks() > 0) {}
     }
 
     private void edit(String text) {

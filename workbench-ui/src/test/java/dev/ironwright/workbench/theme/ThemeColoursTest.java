@@ -21,22 +21,22 @@ class ThemeColoursTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyNameThatIsLookedUpIsDefined(Theme theme) throws IOException {
-        var own = read("/dev/ironwright/workbench/theme/workbench.css");
+    void everyColourUsedByTheStyleSheetIsDefined(Theme theme) throws IOException {
+        var styleSheet = read("/dev/ironwright/workbench/theme/workbench.css");
         var defined = new TreeSet<String>();
         addDeclared(read(theme.userAgentStylesheet()), defined);
-        addDeclared(block(own, "." + theme.label()), defined);
+        addDeclared(block(styleSheet, "." + theme.label()), defined);
 
-        var wanted = new TreeSet<String>();
+        var referenced = new TreeSet<String>();
         DECLARATION
-                .matcher(own)
+                .matcher(styleSheet)
                 .results()
                 .flatMap(found -> LOOKED_UP.matcher(found.group(2)).results())
-                .forEach(found -> wanted.add(found.group()));
+                .forEach(found -> referenced.add(found.group()));
 
-        assertFalse(wanted.isEmpty());
-        wanted.removeAll(defined);
-        assertEquals(Set.of(), wanted);
+        assertFalse(referenced.isEmpty());
+        referenced.removeAll(defined);
+        assertEquals(Set.of(), referenced);
     }
 
     private static void addDeclared(String css, Set<String> names) {

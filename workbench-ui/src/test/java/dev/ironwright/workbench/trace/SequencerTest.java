@@ -21,7 +21,7 @@ import java.util.Optional;
 class SequencerTest {
 
     @Test
-    void anArrowGoesFromTheStepThatSentToTheStepThatReceived() {
+    void arrowConnectsTheSendingAndReceivingSteps() {
         assertEquals(
                 List.of(
                         new Arrow("Pass(lap=1)", 0, 1, 1, 2, Fate.RECEIVED),
@@ -30,7 +30,7 @@ class SequencerTest {
     }
 
     @Test
-    void rowsAreStatesAndLanesAreHosts() {
+    void diagramHasOneRowPerStateAndOneLanePerHost() {
         var sequence = sequence(Relays.lostToken());
         assertEquals(
                 List.of("runner0", "runner1"),
@@ -46,7 +46,7 @@ class SequencerTest {
     }
 
     @Test
-    void aPacketThatNothingReceivedStaysUnderWay() {
+    void undeliveredPacketIsDrawnAsPending() {
         var packet = Relay.pass(0, 1, 1);
         var trace = new Trace(state(), List.of()).then(sent(packet, state(packet)));
         assertEquals(
@@ -55,7 +55,7 @@ class SequencerTest {
     }
 
     @Test
-    void ofEqualPacketsTheOldestIsReceivedFirst() {
+    void identicalPacketsAreMatchedInSendOrder() {
         var packet = Relay.pass(0, 1, 1);
         var trace =
                 new Trace(state(packet), List.of())

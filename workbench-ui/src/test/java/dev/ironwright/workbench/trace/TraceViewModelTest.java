@@ -31,11 +31,11 @@ class TraceViewModelTest {
     private static final Subject SUBJECT = Relays.subject();
     private static final SourceFile GENERATED = new SourceFile("Runner.java", "void hand() {}\n");
 
-    private final ManualExecutors hands = new ManualExecutors();
-    private int asked;
-    private final Services.WhyNot whyNot =
+    private final ManualExecutors executors = new ManualExecutors();
+    private int queryCount;
+    private final Services.DisabledActions whyNot =
             (_, _) -> {
-                asked++;
+                queryCount++;
                 return List.of(
                         new Disabled(
                                 Optional.of(Relay.runner(0)),
@@ -43,13 +43,13 @@ class TraceViewModelTest {
                                 Optional.empty(),
                                 "has no token"));
             };
-    private final Services.Coder coder =
+    private final Services.CodeGenerator coder =
             _ -> new Implementation(List.of(GENERATED), Map.of("Hand", new Span(GENERATED, 1, 1)));
-    private final TraceViewModel trace = new TraceViewModel(whyNot, coder, hands.threads());
+    private final TraceViewModel trace = new TraceViewModel(whyNot, coder, executors.threads());
 
     @Test
-    void aTraceIsShownStandingOnItsFailingStep() {
-        offer();
+    void counterexampleOpensWithItsLastStepSelected() {
+        showTraces();
         assertEquals(4, trace.selectedProperty().get());
         var last = trace.stepsProperty().get().getLast();
         assertEquals(Optional.of(DisplayedTrace.Ending.VIOLATED), last.ending());
@@ -57,8 +57,8 @@ class TraceViewModelTest {
     }
 
     @Test
-    void walkingStaysOnTheTrace() {
-        offer();
+    void navigationStopsAtBothEndsOfTheTrace() {
+        showTraces();
         trace.next();
         assertEquals(4, trace.selectedProperty().get());
         trace.first();
@@ -71,8 +71,8 @@ class TraceViewModelTest {
     }
 
     @Test
-    void theStateSaysWhatTheSelectedStepChanged() {
-        offer();
+    void statePaneMarksChangesOfTheSelectedStep() {
+        showTraces();
         trace.select(2);
         var cards = trace.cardsProperty().get();
         assertEquals(List.of(false, true), cards.stream().map(StateCard::changed).toList());
@@ -82,18 +82,18 @@ class TraceViewModelTest {
     }
 
     @Test
-    void bothCodePanesFollowTheStep() {
-        offer();
+    void modelAndGeneratedCodePanesShowTheSelectedAction() {
+        showTraces();
         trace.select(1);
         assertEquals(
                 "Generating the implementation…", reason(trace.code().generatedProperty().get()));
-        hands.work();
-        hands.show();
-        var model = assertInstanceOf(CodeSpot.Here.class, trace.code().modelProperty().get());
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        var model = assertInstanceOf(CodeSpot.Found.class, trace.code().modelProperty().get());
         assertEquals("Hand", model.name());
         var shown = model.span().file().lines().get(model.span().firstLine() - 1);
         assertEquals("/// A runner passes the token on.", shown.strip());
-        assertInstanceOf(CodeSpot.Here.class, trace.code().generatedProperty().get());
+        assertInstanceOf(CodeSpot.Found.class, trace.code().generatedProperty().get());
         trace.select(2);
         assertTrue(
                 reason(trace.code().generatedProperty().get()).startsWith("Take has no generated"));
@@ -104,32 +104,32 @@ class TraceViewModelTest {
     }
 
     @Test
-    void codeThatCannotBeGeneratedSaysWhy() {
-        var refusing =
+    void codePaneShowsTheReasonWhenGenerationFails() {
+        var failing =
                 new TraceViewModel(
                         whyNot,
                         _ -> {
                             throw new IllegalStateException("shared variables");
                         },
-                        hands.threads());
-        refusing.offer(showings());
-        refusing.select(1);
-        hands.work();
-        hands.show();
+                        executors.threads());
+        failing.showTraces(traces());
+        failing.select(1);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
         assertEquals(
                 "No code was generated: shared variables",
-                reason(refusing.code().generatedProperty().get()));
+                reason(failing.code().generatedProperty().get()));
     }
 
     @Test
-    void whyNotIsAskedOnlyWhileSomebodyLooks() {
-        offer();
-        hands.work();
-        assertEquals(0, asked);
-        trace.whyNot().watch(true);
-        hands.work();
-        hands.show();
-        assertEquals(1, asked);
+    void disabledActionsAreComputedOnlyWhileTheirPaneIsVisible() {
+        showTraces();
+        executors.runBackgroundTasks();
+        assertEquals(0, queryCount);
+        trace.whyNot().setVisible(true);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(1, queryCount);
         assertEquals(
                 List.of(new WhyNotViewModel.Row("Hand", "runner0", "", "has no token")),
                 trace.whyNot().rows().get());
@@ -140,28 +140,29 @@ class TraceViewModelTest {
     }
 
     @Test
-    void anAnswerToAnOldQuestionIsDropped() {
-        offer();
-        trace.whyNot().watch(true);
+    void disabledActionsAreRecomputedForEachSelectedState() {
+        showTraces();
+        trace.whyNot().setVisible(true);
         trace.select(1);
         trace.select(2);
-        hands.work();
-        hands.show();
-        assertEquals(3, asked);
-        assertInstanceOf(WhyNotViewModel.Answer.Known.class, trace.whyNot().answerProperty().get());
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(3, queryCount);
+        assertInstanceOf(
+                WhyNotViewModel.Status.Result.class, trace.whyNot().statusProperty().get());
     }
 
     @Test
-    void goalsAreOfferedAfterTheCounterexample() {
-        offer();
+    void goalTracesAreListedAfterTheCounterexample() {
+        showTraces();
         assertEquals(
                 List.of("violates NeverTwice", "reaches Started"),
                 trace.choicesProperty().get().stream().map(DisplayedTrace::title).toList());
     }
 
     @Test
-    void theTextTellsTheWholeStory() {
-        offer();
+    void textExportListsEveryStepAndStateChange() {
+        showTraces();
         assertEquals(
                 """
                 relay violates NeverTwice
@@ -187,15 +188,15 @@ class TraceViewModelTest {
                 trace.text());
     }
 
-    private void offer() {
-        trace.offer(showings());
+    private void showTraces() {
+        trace.showTraces(traces());
     }
 
-    private static List<DisplayedTrace> showings() {
+    private static List<DisplayedTrace> traces() {
         return DisplayedTrace.of(SUBJECT, Relays.report(Relays.violated()));
     }
 
     private static String reason(CodeSpot spot) {
-        return spot instanceof CodeSpot.Nowhere(var why) ? why : spot.toString();
+        return spot instanceof CodeSpot.Unavailable(var reason) ? reason : spot.toString();
     }
 }

@@ -31,23 +31,26 @@ import java.util.stream.Stream;
 class AccessibilityWindowTest {
 
     /// Enter, Up and Down do the same.
-    private static final Set<String> HAVE_KEYS = Set.of("step-fold", "button-icon");
+    private static final Set<String> KEYBOARD_EQUIVALENTS = Set.of("step-fold", "button-icon");
 
     @Test
-    void whatCanBeUsedIsReachedAndHasAName() {
+    void everyControlIsKeyboardReachableAndHasAnAccessibleName() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             for (var page : Page.values()) {
                 Fx.run(() -> window.model().pageProperty().set(page));
-                Fx.pulses(4);
-                assertEquals(List.of(), Fx.call(() -> faults(window)), () -> "on " + page);
+                Fx.awaitPulses(4);
+                assertEquals(
+                        List.of(),
+                        Fx.call(() -> accessibilityProblems(window)),
+                        () -> "on " + page);
             }
         }
     }
 
-    private static List<String> faults(OpenWindow window) {
+    private static List<String> accessibilityProblems(OpenWindow window) {
         var labelled =
                 window.all(".label").stream()
                         .filter(Label.class::isInstance)
@@ -55,18 +58,18 @@ class AccessibilityWindowTest {
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet());
         return window.all("*").stream()
-                .filter(node -> isUsed(node) && !(node.getParent() instanceof ComboBoxBase))
+                .filter(node -> isInteractive(node) && !(node.getParent() instanceof ComboBoxBase))
                 .flatMap(node ->
                         Stream.of(
-                                        isReached(node) ? "" : "unreached: " + node,
+                                        isKeyboardReachable(node) ? "" : "unreached: " + node,
                                         isNamed(node) || labelled.contains(node)
                                                 ? ""
                                                 : "nameless: " + node)
-                                .filter(fault -> !fault.isEmpty()))
+                                .filter(problem -> !problem.isEmpty()))
                 .toList();
     }
 
-    private static boolean isUsed(Node node) {
+    private static boolean isInteractive(Node node) {
         return node instanceof ButtonBase
                 || node instanceof TextField
                 || node instanceof ComboBoxBase
@@ -75,10 +78,10 @@ class AccessibilityWindowTest {
                 || node instanceof TreeView;
     }
 
-    private static boolean isReached(Node node) {
+    private static boolean isKeyboardReachable(Node node) {
         return node.isFocusTraversable()
                 || hasMnemonic(node)
-                || node.getStyleClass().stream().anyMatch(HAVE_KEYS::contains);
+                || node.getStyleClass().stream().anyMatch(KEYBOARD_EQUIVALENTS::contains);
     }
 
     /// A menu in the menu bar opens with Alt and its underlined letter.

@@ -68,22 +68,24 @@ class ClaimsWindowTest {
             """;
 
     @Test
-    void aBrokenClaimSaysOfWhatItIsFalse() {
+    void violatedClaimShowsItsExplanationAndOpensItsTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            window.picture("30-claims-empty");
+            window.screenshot("30-claims-empty");
             open(window, "lock:wrong-witness");
             window.click("#page-claims");
-            window.picture("31-claims-unchecked");
-            pick(window, "LockedWasTransferred");
+            window.screenshot("31-claims-unchecked");
+            selectClaim(window, "LockedWasTransferred");
             window.press(KeyCode.SHIFT, KeyCode.F7);
-            checked(window);
-            window.until("the reason", () -> said(window).contains("witness"));
-            window.picture("32-claims-broken");
+            awaitCheck(window);
+            window.until("the reason", () -> explanationText(window).contains("witness"));
+            window.screenshot("32-claims-broken");
             assertEquals(ClaimVerdict.VIOLATED, outcome(window, "LockedWasTransferred"));
-            assertTrue(said(window).contains("Wrong witness"), () -> said(window));
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("33-claims-broken-dark", 2560, 1440);
+            assertTrue(
+                    explanationText(window).contains("Wrong witness"),
+                    () -> explanationText(window));
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("33-claims-broken-dark", 2560, 1440);
             window.click(".open-trace");
             assertEquals(Page.TRACE, window.model().pageProperty().get());
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
@@ -91,7 +93,7 @@ class ClaimsWindowTest {
     }
 
     @Test
-    void everyClaimThatIsFalseWhereTheSearchEndedIsSaidToBeSo() {
+    void allClaimsViolatedInTheLastStateAreMarkedViolated() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit:breaks-its-word");
             window.press(KeyCode.F5);
@@ -103,63 +105,67 @@ class ClaimsWindowTest {
     }
 
     @Test
-    void aGoalThatIsNotReachedSaysWhatDoesNotHappen(@TempDir Path folder) throws IOException {
+    void unreachedGoalShowsTheDisabledActionAndClosestTrace(@TempDir Path folder)
+            throws IOException {
         var file = Files.writeString(folder.resolve("Tank.java"), TANK);
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, file.toString());
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             assertEquals("Fill: is full", window.text(".banner-evidence"));
-            window.picture("40-goal-missed");
+            window.screenshot("40-goal-missed");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            pick(window, "Overflows");
-            window.until("the reason", () -> said(window).contains("Fill: is full"));
+            selectClaim(window, "Overflows");
+            window.until("the reason", () -> explanationText(window).contains("Fill: is full"));
             assertEquals(ClaimVerdict.NOT_REACHED, outcome(window, "Overflows"));
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("41-claims-goal-missed-dark");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("41-claims-goal-missed-dark");
             window.click(".open-trace");
             assertEquals(5, window.model().trace().stepsProperty().get().size());
-            window.picture("42-farthest-dark");
+            window.screenshot("42-farthest-dark");
         }
     }
 
     @Test
-    void aLassoIsMarkedAndItsFairnessExplained() {
+    void livenessCounterexampleMarksItsCycleAndExplainsFairness() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "philosophers");
             set(window, "fair", "WEAK");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            pick(window, "EverybodyEats");
+            selectClaim(window, "EverybodyEats");
             window.press(KeyCode.F7);
-            checked(window);
-            window.until("the lasso", () -> said(window).contains("counterexample is fair"));
-            window.picture("34-claims-lasso");
+            awaitCheck(window);
+            window.until(
+                    "the lasso", () -> explanationText(window).contains("counterexample is fair"));
+            window.screenshot("34-claims-lasso");
             assertEquals(ClaimVerdict.VIOLATED, outcome(window, "EverybodyEats"));
             window.click(".open-trace");
-            window.picture("35-lasso-trace");
+            window.screenshot("35-lasso-trace");
             var rows = window.model().trace().stepsProperty().get();
             assertTrue(rows.stream().anyMatch(row -> row.detail().contains("↻")), rows::toString);
         }
     }
 
     @Test
-    void aChainShowsItsLinks() {
+    void brokenProofChainShowsItsLinks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "lock:keeps-the-lock");
             set(window, "fair", "true");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            pick(window, "EveryHostGetsTheLock");
+            selectClaim(window, "EveryHostGetsTheLock");
             window.click("#check-claim");
-            checked(window);
-            explained(window);
-            window.until("the links", () -> said(window).contains("by weak fairness of Grant"));
-            window.picture("36-claims-chain-dark");
+            awaitCheck(window);
+            awaitExplanation(window);
+            window.until(
+                    "the links",
+                    () -> explanationText(window).contains("by weak fairness of Grant"));
+            window.screenshot("36-claims-chain-dark");
             assertEquals(ClaimVerdict.BROKEN_CHAIN, outcome(window, "EveryHostGetsTheLock"));
         }
     }
 
     @Test
-    void anInductionThatFailsShowsWhatBreaksIt() {
+    void failedInductionCheckShowsItsCounterexample() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "lock");
             set(window, "hosts", "2");
@@ -172,13 +178,13 @@ class ClaimsWindowTest {
             window.await(
                     induction.stateProperty(), InductionViewModel.State.Done.class::isInstance);
             assertTrue(
-                    Fx.call(() -> broken(induction.stateProperty().get()))
+                    Fx.call(() -> nonInductiveInvariants(induction.stateProperty().get()))
                             .contains("MutualExclusion"));
-            window.picture("37-induction");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("38-induction-dark", 2560, 1440);
+            window.screenshot("37-induction");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("38-induction-dark", 2560, 1440);
             window.click(".open-trace");
-            window.picture("39-induction-trace-dark");
+            window.screenshot("39-induction-trace-dark");
             assertTrue(window.text(".banner-headline").endsWith("state after 1 step"));
             assertEquals(
                     "Arbitrary state",
@@ -207,7 +213,7 @@ class ClaimsWindowTest {
             var lemmas = Fx.call(inference::lemmas);
             assertTrue(lemmas.size() > 1);
             assertTrue(window.text(".lemma .why-code").contains(lemmas.getFirst().name()));
-            window.picture("41-lemmas");
+            window.screenshot("41-lemmas");
             window.click(".lemma .open-trace");
             assertEquals(
                     "Arbitrary state",
@@ -221,18 +227,18 @@ class ClaimsWindowTest {
         }
     }
 
-    private static Set<String> broken(InductionViewModel.State state) {
+    private static Set<String> nonInductiveInvariants(InductionViewModel.State state) {
         return state instanceof InductionViewModel.State.Done(var _, var report)
                 ? report.broken()
                 : Set.of();
     }
 
-    private static void pick(OpenWindow window, String claim) {
+    private static void selectClaim(OpenWindow window, String claim) {
         window.clickLine(".claims-table", claim);
         window.await(
                 window.model().claims().selectedProperty(),
-                now -> now.filter(claim::equals).isPresent());
-        explained(window);
+                selected -> selected.filter(claim::equals).isPresent());
+        awaitExplanation(window);
     }
 
     private static void set(OpenWindow window, String bound, String value) {
@@ -247,12 +253,12 @@ class ClaimsWindowTest {
         window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
     }
 
-    private static void checked(OpenWindow window) {
+    private static void awaitCheck(OpenWindow window) {
         window.await(window.model().claims().working(), working -> !working);
     }
 
-    private static void explained(OpenWindow window) {
-        window.await(window.model().claims().whyProperty(), lines -> !lines.isEmpty());
+    private static void awaitExplanation(OpenWindow window) {
+        window.await(window.model().claims().explanationProperty(), lines -> !lines.isEmpty());
     }
 
     private static ClaimVerdict outcome(OpenWindow window, String claim) {
@@ -269,8 +275,8 @@ class ClaimsWindowTest {
     }
 
     /// What stands in the pane; asked on whichever thread.
-    private static String said(OpenWindow window) {
-        var lines = window.model().claims().whyProperty().get();
+    private static String explanationText(OpenWindow window) {
+        var lines = window.model().claims().explanationProperty().get();
         return lines.stream().map(ReportLine::text).toList().toString();
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.cluster.ClusterViewModel.Phase;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
 import dev.ironwright.workbench.services.ServerCluster.Server;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.StepRow;
@@ -23,11 +23,11 @@ import java.util.Optional;
 class ClusterWindowTest {
 
     @Test
-    void aServerIsStoppedAndStartedWhileClientsAsk() {
+    void clusterKeepsAnsweringWhileOneServerIsStopped() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT6);
             assertEquals(Page.CLUSTER, window.model().pageProperty().get());
-            window.picture("80-cluster-none");
+            window.screenshot("80-cluster-none");
             window.open("iron-rsl");
             window.click("#page-cluster");
             window.click("#start-cluster");
@@ -35,25 +35,26 @@ class ClusterWindowTest {
             window.await(cluster.phaseProperty(), Phase.RUNNING::equals);
             window.await(
                     cluster.serversProperty(),
-                    all -> all.size() == 3 && all.stream().allMatch(Server::answers));
+                    servers ->
+                            servers.size() == 3 && servers.stream().allMatch(Server::responsive));
             window.click("#ask");
             window.await(
-                    cluster.answersProperty(),
+                    cluster.responsesProperty(),
                     lines -> lines.stream().anyMatch(line -> line.startsWith("increment → 1 ")));
             var steps = cluster.steps();
             window.await(steps.path().stepsProperty(), ClusterWindowTest::answersARequest);
-            window.picture("81-cluster");
+            window.screenshot("81-cluster");
             window.click("#toggle-replica2");
-            window.await(cluster.serversProperty(), all -> !running(all, "replica2"));
+            window.await(cluster.serversProperty(), servers -> !running(servers, "replica2"));
             window.click("#ask");
             window.await(
-                    cluster.answersProperty(),
+                    cluster.responsesProperty(),
                     lines -> lines.stream().anyMatch(line -> line.startsWith("increment → 2 ")));
-            exploreAMoment(window);
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("82-cluster-one-stopped-dark");
+            exploreFromSelectedStep(window);
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("82-cluster-one-stopped-dark");
             window.click("#toggle-replica2");
-            window.await(cluster.serversProperty(), all -> running(all, "replica2"));
+            window.await(cluster.serversProperty(), servers -> running(servers, "replica2"));
             window.click("#end-cluster");
             window.await(cluster.phaseProperty(), Phase.NONE::equals);
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
@@ -62,7 +63,7 @@ class ClusterWindowTest {
 
     /// Logs that others wrote are followed likewise. In the last line, a host does not take the lock.
     @Test
-    void aDifferenceOpensAsATrace() throws URISyntaxException {
+    void conformanceMismatchInStepLogsOpensAsATrace() throws URISyntaxException {
         var logs = Path.of(ClusterWindowTest.class.getResource("wrong-steps").toURI());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open("lock");
@@ -70,15 +71,15 @@ class ClusterWindowTest {
             window.chooseFolder(logs);
             window.click("#follow-logs");
             var steps = window.model().cluster().steps();
-            window.await(steps.wrongProperty(), Optional::isPresent);
+            window.await(steps.counterexampleProperty(), Optional::isPresent);
             window.await(steps.path().stepsProperty(), rows -> rows.size() == 11);
-            window.picture("85-cluster-differs-dark", 2560, 1440);
+            window.screenshot("85-cluster-differs-dark", 2560, 1440);
             window.click("#open-difference");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             var trace = window.model().trace();
             assertEquals(10, trace.selectedProperty().get());
             assertTrue(trace.stepsProperty().get().getLast().title().startsWith("Accept"));
-            window.picture("86-cluster-difference-dark");
+            window.screenshot("86-cluster-difference-dark");
         }
     }
 
@@ -87,33 +88,34 @@ class ClusterWindowTest {
     }
 
     /// The diagram stands still at a step that one clicks, and one goes on by hand from there.
-    private static void exploreAMoment(OpenWindow window) {
+    private static void exploreFromSelectedStep(OpenWindow window) {
         var steps = window.model().cluster().steps();
         window.click("#cluster-sequence");
         window.await(steps.liveProperty(), live -> !live);
-        var noise = steps.path().stepsProperty().get().get(steps.path().selectedProperty().get());
-        var action = noise.title().split("\\(", 2)[0];
+        var hiddenStep =
+                steps.path().stepsProperty().get().get(steps.path().selectedProperty().get());
+        var action = hiddenStep.title().split("\\(", 2)[0];
         window.click("#hide-action");
         window.await(
                 steps.path().stepsProperty(),
                 rows -> rows.stream().noneMatch(row -> row.title().startsWith(action)));
         var chosen = steps.path().stepsProperty().get().get(steps.path().selectedProperty().get());
-        window.picture("83-cluster-moment");
+        window.screenshot("83-cluster-moment");
         window.click("#explore-moment");
         window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         var explore = window.model().explore();
         window.await(
                 explore.path().stepsProperty(),
                 rows -> !rows.isEmpty() && rows.getLast().title().equals(chosen.title()));
-        window.await(explore.choices().knowingProperty(), Knowing.ALL::equals);
+        window.await(explore.choices().statusProperty(), LoadStatus.ALL::equals);
         assertEquals("", explore.problemProperty().get());
-        window.picture("84-cluster-explored");
+        window.screenshot("84-cluster-explored");
         window.click("#page-cluster");
         window.click("#live");
         window.await(steps.liveProperty(), live -> live);
     }
 
-    private static boolean running(List<Server> all, String name) {
-        return all.stream().anyMatch(it -> it.name().equals(name) && it.running());
+    private static boolean running(List<Server> servers, String name) {
+        return servers.stream().anyMatch(it -> it.name().equals(name) && it.running());
     }
 }

@@ -27,16 +27,17 @@ class EditorWindowTest {
     private static final String EDITOR = ".source .styled-text-area";
 
     @Test
-    void theEditorHelpsToWrite(@TempDir Path folder) throws IOException {
+    void editorIndentsCompletesRenamesReplacesAndMarksErrors(@TempDir Path folder)
+            throws IOException {
         var file = folder.resolve("Relay.java");
         Files.writeString(file, Relays.text());
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open(file.toString());
             window.clickInto(EDITOR);
-            linesAreIndented(window);
-            namesAreCompletedAndRenamed(window);
-            textIsReplaced(window);
-            mistakesStayWhereTheyAre(window);
+            assertAutoIndent(window);
+            assertCompletionAndRename(window);
+            assertReplaceAll(window);
+            assertErrorMarkersFollowEdits(window);
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.press(KeyCode.F5); // It is being compiled.
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
@@ -49,13 +50,13 @@ class EditorWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {
             window.open(file.toString());
             window.clickInto(EDITOR);
-            caret(window, "public final class Relay implements", "{\n");
+            moveCaret(window, "public final class Relay implements", "{\n");
             window.press(KeyCode.ENTER);
             type(window, "Object first = Relay.");
             window.until("the proposals", () -> window.shows("#completions"));
-            window.picture("87-completions-small");
-            var popup = Fx.call(() -> Nodes.box(window.node("#completions")));
-            assertTrue(Fx.call(() -> Nodes.box(window.node(".source")).contains(popup)));
+            window.screenshot("87-completions-small");
+            var popup = Fx.call(() -> Nodes.screenBounds(window.node("#completions")));
+            assertTrue(Fx.call(() -> Nodes.screenBounds(window.node(".source")).contains(popup)));
             type(window, "pas");
             assertEquals(
                     "(int from, int to, long lap) Packet<Relay.Pass>",
@@ -64,13 +65,13 @@ class EditorWindowTest {
             window.press(KeyCode.DOWN);
             assertEquals("", window.text(".completion-doc"));
             window.press(KeyCode.UP);
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("87-completions-dark");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("87-completions-dark");
         }
     }
 
-    private static void linesAreIndented(OpenWindow window) {
-        caret(window, "public final class Relay implements", "{\n");
+    private static void assertAutoIndent(OpenWindow window) {
+        moveCaret(window, "public final class Relay implements", "{\n");
         window.press(KeyCode.ENTER);
         type(window, "enum Side {");
         window.press(KeyCode.ENTER);
@@ -86,61 +87,61 @@ class EditorWindowTest {
         assertTrue(window.text().contains("\n    enum Side {\n        LEFT\n    }\n"));
     }
 
-    private static void namesAreCompletedAndRenamed(OpenWindow window) {
-        caret(window, "enum Side {\n        LEFT\n    }", "");
+    private static void assertCompletionAndRename(OpenWindow window) {
+        moveCaret(window, "enum Side {\n        LEFT\n    }", "");
         window.press(KeyCode.ENTER);
         type(window, "static boolean has(Runner runner) { return runner.");
         window.until("names", () -> window.shows("#completions"));
-        window.picture("87-completions");
+        window.screenshot("87-completions");
         type(window, "tok");
         window.press(KeyCode.ENTER);
         type(window, "; }");
         assertTrue(window.text().contains("{ return runner.token; }"), window.text());
 
-        caret(window, "{ return runner.tok", "");
+        moveCaret(window, "{ return runner.tok", "");
         window.press(KeyCode.F2);
-        window.focused("#new-name");
-        write(window, "#new-name", "class");
+        window.awaitFocus("#new-name");
+        setFieldText(window, "#new-name", "class");
         window.press(KeyCode.ENTER);
         window.until("why not", () -> problem(window).contains("not a valid Java identifier"));
-        write(window, "#new-name", "runs");
+        setFieldText(window, "#new-name", "runs");
         window.press(KeyCode.ENTER);
         window.until("the new name", () -> window.text().contains("{ return runner.runs; }"));
         assertTrue(window.text().contains("record Runner(boolean runs, long had)"));
         assertFalse(window.text().contains("self.token"));
-        window.focused(EDITOR);
+        window.awaitFocus(EDITOR);
     }
 
     private static String problem(OpenWindow window) {
         return ((Labeled) window.node("#rename-problem")).getText();
     }
 
-    private static void textIsReplaced(OpenWindow window) {
+    private static void assertReplaceAll(OpenWindow window) {
         window.press(KeyCode.CONTROL, KeyCode.H);
-        window.focused("#find-text");
-        write(window, "#find-text", "LEFT");
-        write(window, "#replace-by", "RIGHT");
-        window.picture("88-replace");
+        window.awaitFocus("#find-text");
+        setFieldText(window, "#find-text", "LEFT");
+        setFieldText(window, "#replace-by", "RIGHT");
+        window.screenshot("88-replace");
         window.click("#replace-all");
         assertTrue(window.text().contains("enum Side {\n        RIGHT\n    }"));
         window.press(KeyCode.ESCAPE);
-        window.focused(EDITOR);
+        window.awaitFocus(EDITOR);
     }
 
-    private static void mistakesStayWhereTheyAre(OpenWindow window) {
+    private static void assertErrorMarkersFollowEdits(OpenWindow window) {
         paste(window, "RIGHT\n", "RIGHT; wrong\n");
         window.press(KeyCode.CONTROL, KeyCode.S);
         window.await(window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
-        window.until("the mark", () -> !marked(window).isEmpty());
-        var marks = Fx.call(() -> marked(window));
-        caret(window, "Protocol<Relay.Bounds> {", "");
+        window.until("the mark", () -> !errorMarkedText(window).isEmpty());
+        var marks = Fx.call(() -> errorMarkedText(window));
+        moveCaret(window, "Protocol<Relay.Bounds> {", "");
         window.press(KeyCode.ENTER);
         window.press(KeyCode.ENTER);
         // Once the new comment is highlighted, the error markers have been redrawn too.
         type(window, "// moved");
         window.until("the highlighted comment", () -> isHighlightedAsComment(window, "// moved"));
-        assertEquals(marks, Fx.call(() -> marked(window)));
-        window.picture("89-mistake-after-an-edit");
+        assertEquals(marks, Fx.call(() -> errorMarkedText(window)));
+        window.screenshot("89-mistake-after-an-edit");
         paste(window, "RIGHT; wrong\n", "RIGHT\n");
     }
 
@@ -150,34 +151,35 @@ class EditorWindowTest {
     }
 
     /// Returns the text that is underlined as an error.
-    private static String marked(OpenWindow window) {
+    private static String errorMarkedText(OpenWindow window) {
         var area = (CodeArea) window.node(EDITOR);
         var found = new StringBuilder();
-        int at = 0;
+        int offset = 0;
         for (var span : area.getStyleSpans(0, area.getLength())) {
             if (span.getStyle().contains("code-error")) {
-                found.append(area.getText(at, at + span.getLength())).append(' ');
+                found.append(area.getText(offset, offset + span.getLength())).append(' ');
             }
-            at += span.getLength();
+            offset += span.getLength();
         }
         return found.toString();
     }
 
     /// Puts the caret behind the first of these and what follows it.
-    private static void caret(OpenWindow window, String after, String then) {
+    private static void moveCaret(OpenWindow window, String after, String following) {
         Fx.run(() -> {
             var area = (CodeArea) window.node(EDITOR);
-            int at = area.getText().indexOf(after) + after.length();
-            area.moveTo(then.isEmpty() ? at : area.getText().indexOf(then, at) + 1);
+            int offset = area.getText().indexOf(after) + after.length();
+            area.moveTo(
+                    following.isEmpty() ? offset : area.getText().indexOf(following, offset) + 1);
         });
     }
 
     private static void select(OpenWindow window, String text) {
         Fx.run(() -> {
             var area = (CodeArea) window.node(EDITOR);
-            int at = area.getText().indexOf(text);
-            assertTrue(at >= 0, text);
-            area.selectRange(at, at + text.length());
+            int offset = area.getText().indexOf(text);
+            assertTrue(offset >= 0, text);
+            area.selectRange(offset, offset + text.length());
         });
     }
 
@@ -191,7 +193,7 @@ class EditorWindowTest {
         window.typeInto(EDITOR, text);
     }
 
-    private static void write(OpenWindow window, String field, String text) {
+    private static void setFieldText(OpenWindow window, String field, String text) {
         Fx.run(() -> ((TextField) window.node(field)).setText(text));
     }
 }

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
-import static dev.ironwright.workbench.window.ExploreWindowTest.visits;
+import static dev.ironwright.workbench.window.ExploreWindowTest.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,7 +24,7 @@ import java.nio.file.Path;
 /// Tests the student exercises: scenario quiz questions and manual bug hunts.
 class ExercisesWindowTest {
 
-    private static final String ASKED =
+    private static final String QUIZ =
             """
             Who may vote?
             A proposer asks for promises, and another comes between.
@@ -44,57 +44,59 @@ class ExercisesWindowTest {
     @TempDir private Path folder;
 
     @Test
-    void aScenarioStopsAtEachQuestionUntilItIsAnswered() throws IOException {
-        var file = Files.writeString(folder.resolve("vote.scenario"), ASKED);
+    void quizScenarioStopsAtEachQuestionUntilItIsAnswered() throws IOException {
+        var file = Files.writeString(folder.resolve("vote.scenario"), QUIZ);
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             ExploreWindowTest.explore(window, "lock");
             window.chooseScenario(file);
             Fx.run(() -> window.model().explore().scenario().open(file));
             window.until("the question", () -> window.shows("#answer"));
             settle(window);
-            assertEquals(1, visits(window).path().size());
+            assertEquals(1, tree(window).path().size());
             assertFalse(window.shows(".choice-list"));
             assertFalse(window.shows("#ways"));
             assertEquals("2   proposer0: StartBallot", window.text(".question-step"));
-            window.picture("90-question");
+            window.screenshot("90-question");
 
             answer(window, "2", "2 is incorrect.");
-            assertEquals(1, visits(window).path().size());
+            assertEquals(1, tree(window).path().size());
             answer(window, "1", "Correct.");
             settle(window);
             assertEquals(2, current(window).depth());
-            window.picture("91-answered");
+            window.screenshot("91-answered");
             window.press(KeyCode.CONTROL, KeyCode.R);
             assertEquals(2, current(window).depth(), "no step goes round the question");
 
-            var mine = folder.resolve("mine.scenario");
-            window.chooseScenario(mine);
+            var savedFile = folder.resolve("mine.scenario");
+            window.chooseScenario(savedFile);
             window.click("#save-scenario");
-            var story = window.model().explore().scenario();
-            window.await(story.toldProperty(), text -> text.startsWith("Saved"));
+            var scenario = window.model().explore().scenario();
+            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
             assertEquals(
-                    ASKED.replaceFirst("promised\n", "promised == 1\n"), Files.readString(mine));
+                    QUIZ.replaceFirst("promised\n", "promised == 1\n"),
+                    Files.readString(savedFile));
 
             answer(window, "2", "Correct.");
             answer(window, "none", "Correct.");
             window.until("the actions", () -> window.shows(".choice-list"));
             settle(window);
             assertEquals(4, current(window).depth());
-            window.picture("92-all-answered");
+            window.screenshot("92-all-answered");
         }
     }
 
-    private static void answer(OpenWindow window, String value, String judged) {
+    private static void answer(OpenWindow window, String value, String expectedFeedback) {
         window.clickInto("#answer");
         window.press(KeyCode.CONTROL, KeyCode.A);
         window.type(value);
         window.click("#give-answer");
         window.await(
-                window.model().explore().scenario().questions().judgedProperty(), judged::equals);
+                window.model().explore().scenario().questions().feedbackProperty(),
+                expectedFeedback::equals);
     }
 
     @Test
-    void aBugIsFoundByHandAndHandedIn() throws IOException {
+    void bugHuntDisablesSearchesAndSavesTheViolationAsAScenario() throws IOException {
         var file = folder.resolve("found.scenario");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var jar = folder.resolve("anna.jar");
@@ -102,8 +104,8 @@ class ExercisesWindowTest {
                 ModelJar.write(Loader.sources("lock:keeps-the-lock").files(), out);
             }
             window.open(jar.toString());
-            Fx.run(() -> window.model().hunt(true));
-            window.until("the explorer", () -> window.model().explore().visits().isPresent());
+            Fx.run(() -> window.model().setBugHunt(true));
+            window.until("the explorer", () -> window.model().explore().tree().isPresent());
             settle(window);
             assertFalse(window.shows("#ways"));
             assertFalse(window.shows("#search-from-here"));
@@ -115,15 +117,15 @@ class ExercisesWindowTest {
             settle(window);
             window.clickLine(".choice-list", "Accept");
             settle(window);
-            assertFalse(current(window).standing().orElseThrow().broken().isEmpty());
-            window.picture("93-hunt");
+            assertFalse(current(window).claimResults().orElseThrow().violations().isEmpty());
+            window.screenshot("93-hunt");
             window.chooseScenario(file);
             window.click("#save-scenario");
-            var story = window.model().explore().scenario();
-            window.await(story.toldProperty(), text -> text.startsWith("Saved"));
+            var scenario = window.model().explore().scenario();
+            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
             var saved = Files.readString(file);
             assertTrue(saved.contains("\ncheck: violates MutualExclusion\n"), saved);
-            Fx.run(() -> window.model().hunt(false));
+            Fx.run(() -> window.model().setBugHunt(false));
             window.until("the search", () -> window.shows("#ways"));
             assertTrue(window.model().runnable().get());
         }

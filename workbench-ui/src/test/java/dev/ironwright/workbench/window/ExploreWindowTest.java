@@ -8,11 +8,11 @@ import com.google.common.collect.Iterables;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ShortestPathViewModel;
 import dev.ironwright.workbench.explore.hosts.Choice;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
-import dev.ironwright.workbench.services.Exploration.Aim;
+import dev.ironwright.workbench.services.Exploration.Target;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.theme.Theme;
 
@@ -34,18 +34,18 @@ import java.util.Optional;
 class ExploreWindowTest {
 
     @Test
-    void aProtocolIsExploredByClicksAndKeys() {
+    void mouseAndKeyboardTakeUndoAndBranchSteps() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
-            window.picture("20-explore");
-            fourSteps(window);
+            window.screenshot("20-explore");
+            takeFourSteps(window);
             assertEquals(4, current(window).depth());
             assertEquals(5, window.model().explore().path().stepsProperty().get().size());
             window.press(KeyCode.ALT, KeyCode.LEFT);
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
             assertEquals(2, current(window).depth());
-            window.picture("21-back");
+            window.screenshot("21-back");
             window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.Z);
             settle(window);
             assertEquals(3, current(window).depth());
@@ -53,12 +53,12 @@ class ExploreWindowTest {
             settle(window);
             window.clickLine(".choice-list", "StartBallot");
             settle(window);
-            assertEquals(6, visits(window).count(), "the first branch is kept");
+            assertEquals(6, tree(window).count(), "the first branch is kept");
             window.clickLine(".visit-tree", "HearPromise");
             settle(window);
             assertEquals(4, current(window).depth());
             Fx.run(() -> window.tab(1));
-            window.picture("22-packets");
+            window.screenshot("22-packets");
             window.clickEnabled(".packets .deliver");
             settle(window);
             assertEquals(5, current(window).depth());
@@ -75,27 +75,27 @@ class ExploreWindowTest {
     }
 
     @Test
-    void theShortestWayToAGoalIsKeptAsAScenario(@TempDir Path folder) throws IOException {
+    void shortestPathToAGoalCanBeSavedAsAScenario(@TempDir Path folder) throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
-            fourSteps(window);
-            var goal = Fx.call(() -> window.model().explore().way().aims().getFirst());
-            seek(window, goal);
-            window.until("the goal", () -> met(window));
-            window.picture("23-shortest-way");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("24-shortest-way-dark", 2560, 1440);
+            takeFourSteps(window);
+            var goal = Fx.call(() -> window.model().explore().shortestPath().targets().getFirst());
+            findShortestPath(window, goal);
+            window.until("the goal", () -> reachesGoal(window));
+            window.screenshot("23-shortest-way");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("24-shortest-way-dark", 2560, 1440);
             Fx.run(() -> window.tab(2));
             window.clickInto("#story-note");
             window.type("chosen");
-            window.picture("25-story-dark");
+            window.screenshot("25-story-dark");
             var file = folder.resolve("chosen.scenario");
             window.chooseScenario(file);
             window.click("#save-scenario");
-            var story = window.model().explore().scenario();
-            window.await(story.toldProperty(), text -> text.startsWith("Saved"));
+            var scenario = window.model().explore().scenario();
+            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
             assertTrue(Files.readString(file).contains("note: chosen"), Files.readString(file));
-            Fx.run(() -> story.open(file));
+            Fx.run(() -> scenario.open(file));
             window.until("the beginning of the scenario", () -> current(window).depth() == 0);
             settle(window);
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
@@ -103,7 +103,7 @@ class ExploreWindowTest {
     }
 
     @Test
-    void whatCanHappenComesFirstAndAnyOfItAtRandom() {
+    void randomStepsAdvanceAndEnabledActionsAreListedFirst() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int i = 1; i < 5; i++) {
@@ -113,33 +113,34 @@ class ExploreWindowTest {
             }
             var choices = window.model().explore().choices();
             var lines = Fx.call(() -> choices.lines().get());
-            int refused = Iterables.indexOf(lines, Choice.Refused.class::isInstance);
-            var later = lines.subList(refused, lines.size());
+            int firstDisabled = Iterables.indexOf(lines, Choice.DisabledAction.class::isInstance);
+            var later = lines.subList(firstDisabled, lines.size());
             assertTrue(later.stream().noneMatch(Choice.Step.class::isInstance));
             Fx.run(() -> window.tab(1));
-            window.picture("74-random-steps");
-            int shown = Fx.call(() -> choices.usefulPackets().get().size());
+            window.screenshot("74-random-steps");
+            int shown = Fx.call(() -> choices.visiblePackets().get().size());
             window.click("#idle-packets");
-            window.until("all packets", () -> choices.usefulPackets().get().size() > shown);
+            window.until("all packets", () -> choices.visiblePackets().get().size() > shown);
 
             window.click("#ways");
             window.until(
                     "the filter of the menu",
-                    () -> inMenu("#menu-filter").filter(Node::isFocused).isPresent());
+                    () -> findInOpenMenu("#menu-filter").filter(Node::isFocused).isPresent());
             window.type("committed");
-            window.picture("75-filtered-ways");
+            window.screenshot("75-filtered-ways");
             window.press(KeyCode.ENTER);
             window.await(
-                    window.model().explore().way().stateProperty(),
-                    ShortestPathViewModel.State.Told.class::isInstance);
+                    window.model().explore().shortestPath().stateProperty(),
+                    ShortestPathViewModel.State.Finished.class::isInstance);
         }
     }
 
     @Test
-    void anExplorationSurvivesAnEdit(@TempDir Path folder) throws IOException {
+    void replayAfterAnEditReportsStepsThatAreNoLongerEnabled(@TempDir Path folder)
+            throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var file = folder.resolve("Ticket.java");
-            Files.writeString(file, GettingStartedWindowTest.block("java"));
+            Files.writeString(file, GettingStartedWindowTest.codeBlock("java"));
             explore(window, file.toString());
             window.clickLine(".choice-list", "HandOn");
             settle(window);
@@ -158,53 +159,54 @@ class ExploreWindowTest {
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
             window.click("#explore-replay");
-            window.until("the new version", () -> !current(window).lost().isEmpty());
+            window.until("the new version", () -> !current(window).droppedBranches().isEmpty());
             settle(window);
             assertEquals(1, current(window).depth());
             assertEquals(
-                    List.of("host1 Take is no longer possible: is shy"), current(window).lost());
-            window.picture("76-survived-an-edit");
+                    List.of("host1 Take is no longer possible: is shy"),
+                    current(window).droppedBranches());
+            window.screenshot("76-survived-an-edit");
 
             var saved = folder.resolve("mine.scenario");
             window.chooseScenario(saved);
             window.click("#save-scenario");
             window.await(
-                    window.model().explore().scenario().toldProperty(),
+                    window.model().explore().scenario().messageProperty(),
                     it -> it.startsWith("Saved"));
             assertTrue(Files.readString(saved).contains("\nmodel: Ticket.java\n"));
         }
     }
 
     @Test
-    void fromACounterexampleOnByHand() {
+    void explorationContinuesFromTheSelectedCounterexampleStep() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "paxos:forgets-vote");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.press(KeyCode.UP);
             window.click("#explore-from-here");
-            window.until("the explorer", () -> window.model().explore().visits().isPresent());
+            window.until("the explorer", () -> window.model().explore().tree().isPresent());
             settle(window);
             int depth = window.model().trace().selectedProperty().get();
             assertEquals(depth, current(window).depth());
-            window.picture("26-from-a-trace-dark");
-            seek(window, new Aim.AnyFailure());
-            window.until("the claim", () -> broken(window));
-            window.picture("27-broken-claim-dark");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("28-broken-claim", 2560, 1440);
+            window.screenshot("26-from-a-trace-dark");
+            findShortestPath(window, new Target.AnyViolation());
+            window.until("the claim", () -> violatesClaim(window));
+            window.screenshot("27-broken-claim-dark");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("28-broken-claim", 2560, 1440);
         }
     }
 
     @Test
-    void aScenarioOfTheLibraryIsGoneThrough() {
+    void steppingThroughALibraryScenarioShowsItsNotes() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
-            scenario(window, "paxos/duelling-proposers");
-            window.picture("29-scenario");
+            openScenario(window, "paxos/duelling-proposers");
+            window.screenshot("29-scenario");
             assertEquals(List.of("proposer0 starts ballot 1."), current(window).notes());
-            assertEquals(19, visits(window).path().size());
+            assertEquals(19, tree(window).path().size());
 
             for (int depth = 1; depth <= 5; depth++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
@@ -216,45 +218,45 @@ class ExploreWindowTest {
                     "Before proposer0 proposes, the same acceptors promise ballot 2 to proposer1.";
             assertEquals(List.of(note), current(window).notes());
             assertEquals(note, window.text(".standing-note > .label"));
-            window.picture("30-scenario-step", 1440, 900);
+            window.screenshot("30-scenario-step", 1440, 900);
         }
     }
 
     @Test
-    void largeReplicasAreExploredInAViewChange() {
+    void viewChangeScenarioShowsEveryHostWithoutViolations() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "iron-rsl");
-            scenario(window, "iron-rsl/view-suspected");
+            openScenario(window, "iron-rsl/view-suspected");
             Fx.run(() -> {
                 var explore = window.model().explore();
-                explore.go(explore.visits().orElseThrow().path().getLast());
+                explore.moveTo(explore.tree().orElseThrow().path().getLast());
             });
             settle(window);
             assertEquals(
                     current(window).state().hosts().size(),
                     Fx.call(() -> window.all(".host-card").size()));
-            assertEquals(List.of(), current(window).standing().orElseThrow().broken());
-            window.picture("32-view-change");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("33-view-change-dark", 2560, 1440);
+            assertEquals(List.of(), current(window).claimResults().orElseThrow().violations());
+            window.screenshot("32-view-change");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("33-view-change-dark", 2560, 1440);
         }
     }
 
     @Test
-    void aSpecificationStandsBesideTheTraceThatLeavesIt() {
+    void refinementViolationShowsTheSpecificationNextToTheTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit:commits-early");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
-            var displayed = window.model().trace().showingProperty().get().orElseThrow();
-            assertTrue(displayed.beside().isPresent(), displayed::title);
-            window.picture("31-refinement", 1440, 900);
+            window.awaitFocus(".trace");
+            var displayed = window.model().trace().displayedTraceProperty().get().orElseThrow();
+            assertTrue(displayed.specificationRun().isPresent(), displayed::title);
+            window.screenshot("31-refinement", 1440, 900);
         }
     }
 
     /// What the selector finds in a menu that is open.
-    private static Optional<Node> inMenu(String selector) {
+    private static Optional<Node> findInOpenMenu(String selector) {
         return Window.getWindows().stream()
                 .filter(ContextMenu.class::isInstance)
                 .flatMap(menu -> menu.getScene().getRoot().lookupAll(selector).stream())
@@ -264,26 +266,26 @@ class ExploreWindowTest {
     static void explore(OpenWindow window, String spec) {
         open(window, spec);
         window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-        window.until("the explorer", () -> window.model().explore().visits().isPresent());
+        window.until("the explorer", () -> window.model().explore().tree().isPresent());
         settle(window);
         assertEquals(Page.EXPLORE, window.model().pageProperty().get());
     }
 
-    static void scenario(OpenWindow window, String name) {
-        var tale =
+    static void openScenario(OpenWindow window, String name) {
+        var bundled =
                 window.model().library().protocolsProperty().get().stream()
-                        .flatMap(each -> each.tales().stream())
+                        .flatMap(each -> each.scenarios().stream())
                         .filter(each -> each.name().equals(name))
                         .findFirst()
                         .orElseThrow();
-        var before = Fx.call(() -> visits(window));
-        Fx.run(() -> window.model().explore().scenario().open(tale.name(), tale.text()));
-        window.until("the scenario", () -> visits(window) != before);
+        var before = Fx.call(() -> tree(window));
+        Fx.run(() -> window.model().explore().scenario().open(bundled.name(), bundled.text()));
+        window.until("the scenario", () -> tree(window) != before);
         settle(window);
-        assertEquals("", window.model().explore().scenario().toldProperty().get());
+        assertEquals("", window.model().explore().scenario().messageProperty().get());
     }
 
-    static void fourSteps(OpenWindow window) {
+    static void takeFourSteps(OpenWindow window) {
         window.clickLine(".choice-list", "StartBallot");
         settle(window);
         window.clickInto("#choice-filter");
@@ -297,46 +299,48 @@ class ExploreWindowTest {
         window.click("#disabled-too");
     }
 
-    private static void seek(OpenWindow window, Aim aim) {
-        var way = window.model().explore().way();
-        Fx.run(() -> way.seek(aim));
-        window.await(way.stateProperty(), ShortestPathViewModel.State.Told.class::isInstance);
+    private static void findShortestPath(OpenWindow window, Target target) {
+        var shortestPath = window.model().explore().shortestPath();
+        Fx.run(() -> shortestPath.search(target));
+        window.await(
+                shortestPath.stateProperty(),
+                ShortestPathViewModel.State.Finished.class::isInstance);
         settle(window);
     }
 
-    private static boolean met(OpenWindow window) {
-        return current(window).standing().filter(it -> !it.goals().isEmpty()).isPresent();
+    private static boolean reachesGoal(OpenWindow window) {
+        return current(window).claimResults().filter(it -> !it.goals().isEmpty()).isPresent();
     }
 
-    private static boolean broken(OpenWindow window) {
-        return current(window).standing().filter(it -> !it.broken().isEmpty()).isPresent();
+    private static boolean violatesClaim(OpenWindow window) {
+        return current(window).claimResults().filter(it -> !it.violations().isEmpty()).isPresent();
     }
 
-    static ExplorationTree visits(OpenWindow window) {
-        return window.model().explore().visits().orElseThrow();
+    static ExplorationTree tree(OpenWindow window) {
+        return window.model().explore().tree().orElseThrow();
     }
 
     static ExplorationNode current(OpenWindow window) {
-        return visits(window).current();
+        return tree(window).current();
     }
 
     /// Waits until everything is shown of where one stands.
     static void settle(OpenWindow window) {
         var explore = window.model().explore();
-        window.await(explore.choices().knowingProperty(), Knowing.ALL::equals);
+        window.await(explore.choices().statusProperty(), LoadStatus.ALL::equals);
         window.until(
                 "the path",
                 () -> {
-                    var now = explore.visits().orElseThrow();
+                    var tree = explore.tree().orElseThrow();
                     int shown =
                             explore.presentingProperty().get()
-                                    ? now.current().depth() + 1
-                                    : now.path().size();
+                                    ? tree.current().depth() + 1
+                                    : tree.path().size();
                     return explore.path().stepsProperty().get().size() == shown
                             && !explore.playback().runningProperty().get()
-                            && explore.choices().knowingProperty().get() == Knowing.ALL
-                            && explore.path().selectedProperty().get() == now.current().depth()
-                            && now.current().standing().isPresent();
+                            && explore.choices().statusProperty().get() == LoadStatus.ALL
+                            && explore.path().selectedProperty().get() == tree.current().depth()
+                            && tree.current().claimResults().isPresent();
                 });
     }
 

@@ -63,7 +63,7 @@ final class FakeChoosers implements Choosers {
     }
 
     @Override
-    public void manual(String place) {
-        manual = place;
+    public void showManual(String section) {
+        manual = section;
     }
 }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 class FindStepsWindowTest {
 
     @Test
-    void stepsAreFoundByNumberWordsAndFields() {
+    void traceSearchFindsStepsByNumberAndChangedField() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos:forgets-what-it-learned");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.press(KeyCode.CONTROL, KeyCode.G);
-            window.focused("#find-steps");
+            window.awaitFocus("#find-steps");
             window.press(KeyCode.DIGIT7);
             window.press(KeyCode.ENTER);
             assertEquals(6, step(window), "the index of the state numbered 7");
@@ -34,7 +34,7 @@ class FindStepsWindowTest {
             assertEquals(9, step(window));
             window.press(KeyCode.ENTER);
             assertEquals(2, step(window));
-            window.picture("59-find-steps");
+            window.screenshot("59-find-steps");
             find(window, "");
             assertEquals(19, lines(window));
             assertEquals(2, step(window));
@@ -42,7 +42,7 @@ class FindStepsWindowTest {
             Fx.run(window.model().trace()::first); // whose first field is in sight
             window.click(".field-free");
             window.until("a value at each step", () -> window.all(".step-pinned").size() > 1);
-            window.picture("80-pinned-field");
+            window.screenshot("80-pinned-field");
             window.click(".field-pinned");
             window.until("none", () -> !window.shows(".step-pinned"));
         }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// Runs test code on the JavaFX thread and waits for UI conditions without sleeping.
 final class Fx {
 
-    private static final int MOST_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     private Fx() {}
@@ -52,36 +52,38 @@ final class Fx {
 
     /// Waits until the value is as wanted, and gives it.
     ///
-    /// @param found what there is instead, for the message when it never comes; asked on the fx thread
+    /// @param diagnostics what there is instead, for the message when it never comes; asked on the fx thread
     static <T> T await(
-            ObservableValue<T> value, Predicate<? super T> wanted, Supplier<String> found) {
-        var met = new CompletableFuture<T>();
-        var watch =
+            ObservableValue<T> value,
+            Predicate<? super T> condition,
+            Supplier<String> diagnostics) {
+        var matched = new CompletableFuture<T>();
+        var subscription =
                 call(() ->
-                        value.subscribe(now -> {
-                            if (wanted.test(now)) {
-                                met.complete(now);
+                        value.subscribe(current -> {
+                            if (condition.test(current)) {
+                                matched.complete(current);
                             }
                         }));
         try {
-            return get(met, () -> "a value never came; " + call(found::get));
+            return get(matched, () -> "a value never came; " + call(diagnostics::get));
         } finally {
-            run(watch::unsubscribe);
+            run(subscription::unsubscribe);
         }
     }
 
     /// Waits until this is true when the window is drawn.
     ///
-    /// @param what it waits for, for the message when it never comes
-    /// @param found what there is instead; asked on the fx thread
-    static void until(String what, BooleanSupplier met, Supplier<String> found) {
+    /// @param description it waits for, for the message when it never comes
+    /// @param diagnostics what there is instead; asked on the fx thread
+    static void until(String description, BooleanSupplier condition, Supplier<String> diagnostics) {
         var done = new CompletableFuture<Boolean>();
         var timer =
                 new AnimationTimer() {
                     @Override
                     public void handle(long now) {
                         try {
-                            if (met.getAsBoolean()) {
+                            if (condition.getAsBoolean()) {
                                 done.complete(true);
                             }
                         } catch (Throwable thrown) {
@@ -91,22 +93,22 @@ final class Fx {
                 };
         run(timer::start);
         try {
-            get(done, () -> what + " never came; " + call(found::get));
+            get(done, () -> description + " never came; " + call(diagnostics::get));
         } finally {
             run(timer::stop);
         }
     }
 
     /// Waits until the window was drawn this many times.
-    static void pulses(int count) {
+    static void awaitPulses(int count) {
         var done = new CompletableFuture<Boolean>();
         run(() ->
                 new AnimationTimer() {
-                    private int left = count;
+                    private int remaining = count;
 
                     @Override
                     public void handle(long now) {
-                        if (left-- == 0) {
+                        if (remaining-- == 0) {
                             stop();
                             done.complete(true);
                         }
@@ -120,11 +122,12 @@ final class Fx {
     }
 
     /// The limit is long, so that a slow machine fails no test; only a failing one ever waits for it.
-    private static <T> T get(CompletableFuture<T> future, Supplier<String> otherwise) {
+    private static <T> T get(CompletableFuture<T> future, Supplier<String> timeoutMessage) {
         try {
-            return future.get(MOST_SECONDS, TimeUnit.SECONDS);
+            return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new AssertionError("waited %d s: %s".formatted(MOST_SECONDS, otherwise.get()), e);
+            throw new AssertionError(
+                    "waited %d s: %s".formatted(TIMEOUT_SECONDS, timeoutMessage.get()), e);
         } catch (ExecutionException e) {
             throw new AssertionError(String.valueOf(e.getCause().getMessage()), e.getCause());
         } catch (InterruptedException e) {

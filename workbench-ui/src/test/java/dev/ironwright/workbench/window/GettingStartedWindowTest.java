@@ -22,28 +22,29 @@ class GettingStartedWindowTest {
     private static final Path PAGE = Path.of("..", "docs", "getting-started.md");
 
     @Test
-    void theFirstModelBreaksAndTheFirstFixHolds() throws IOException {
+    void tutorialModelIsViolatedAndItsFixHolds() throws IOException {
         // A temporary folder would have another name in each picture.
         var folder = Files.createDirectories(Path.of("target", "getting-started"));
         var file = folder.resolve("Ticket.java");
-        Files.writeString(file, block("java"));
+        Files.writeString(file, codeBlock("java"));
         // The fix is written as a variant has it: old lines and new ones.
         Files.writeString(
                 folder.resolve("Ticket.fixed.variant"),
-                "The tickets have numbers.\nexpect: holds\n\n" + block("diff"));
+                "The tickets have numbers.\nexpect: holds\n\n" + codeBlock("diff"));
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             assertEquals("violated", run(window, file.toString()));
             assertEquals(6, window.model().trace().stepsProperty().get().size());
             window.await(
-                    window.model().trace().code().modelProperty(), CodeSpot.Here.class::isInstance);
+                    window.model().trace().code().modelProperty(),
+                    CodeSpot.Found.class::isInstance);
             window.await(
                     window.model().trace().code().generatedProperty(),
-                    CodeSpot.Here.class::isInstance);
+                    CodeSpot.Found.class::isInstance);
             window.until("both codes", () -> window.all(".code-spot .code-box").size() == 2);
             WindowTest.awaitGeneratedCode(window);
-            window.picture("first-counterexample");
+            window.screenshot("first-counterexample");
             assertEquals("holds", run(window, file + ":fixed"));
-            window.picture("first-fix");
+            window.screenshot("first-fix");
         }
     }
 
@@ -53,14 +54,14 @@ class GettingStartedWindowTest {
         var state =
                 window.await(
                         window.model().run().stateProperty(),
-                        now ->
-                                now instanceof RunState.Finished(var subject, _, _)
+                        current ->
+                                current instanceof RunState.Finished(var subject, _, _)
                                         && subject.spec().equals(spec));
         return ((RunState.Finished) state).report().verdict().label();
     }
 
     /// The first block of the page in this language.
-    static String block(String language) throws IOException {
+    static String codeBlock(String language) throws IOException {
         var text = Files.readString(PAGE);
         var start = "```" + language + "\n";
         int from = text.indexOf(start) + start.length();

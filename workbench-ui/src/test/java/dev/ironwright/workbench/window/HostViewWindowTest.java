@@ -3,7 +3,7 @@ package dev.ironwright.workbench.window;
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.explore;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
-import static dev.ironwright.workbench.window.ExploreWindowTest.visits;
+import static dev.ironwright.workbench.window.ExploreWindowTest.tree;
 import static dev.ironwright.workbench.window.ViewChangeWindowTest.assertShows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,7 +34,7 @@ import java.util.List;
 class HostViewWindowTest {
 
     @Test
-    void packetsAreDeliveredAndDroppedAndEverythingIsUndone() {
+    void deliveringDroppingAndIsolatingCanBeUndone() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             click(window, "#host-server0 .host-timeout");
@@ -44,7 +44,7 @@ class HostViewWindowTest {
             assertEquals(1, count(window, ".packet-waiting"));
             click(window, ".packet-deliver");
             assertShows(window, "server1", "term 1");
-            window.picture("hosts-isolated");
+            window.screenshot("hosts-isolated");
             click(window, ".packet-drop");
             click(window, "#run-until-quiet");
             assertShows(window, "server0", "CANDIDATE");
@@ -63,7 +63,7 @@ class HostViewWindowTest {
     }
 
     @Test
-    void theMenuOfAHostExplainsItsDisabledActions() {
+    void hostMenuExplainsDisabledActions() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             window.click("#host-server0 .host-name");
@@ -87,13 +87,13 @@ class HostViewWindowTest {
             assertTrue(
                     Fx.call(() -> window.model().explore().choices().lines().get())
                             .contains(
-                                    new Choice.Refused(
+                                    new Choice.DisabledAction(
                                             "server0", "StartElection", "", "server0 is stopped")));
         }
     }
 
     @Test
-    void playingReactsToTheUserUntilItIsPaused() {
+    void playbackDeliversPacketsAutomaticallyUntilPaused() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             explore(window, "multi-paxos");
             Fx.run(() -> ((Slider) window.node("#play-speed")).setValue(4));
@@ -106,7 +106,7 @@ class HostViewWindowTest {
             assertFalse(window.model().explore().playback().playingProperty().get());
             assertShows(window, "learner0", "log empty");
             click(window, "#deliver-all");
-            window.picture("hosts-multi-paxos-dark");
+            window.screenshot("hosts-multi-paxos-dark");
             click(window, "#run-until-quiet");
             assertShows(window, "learner0", "1: RED ✓");
         }
@@ -114,14 +114,14 @@ class HostViewWindowTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"iron-kv", "two-phase-commit", "peterson"})
-    void everyHostIsShownWithOrWithoutAPicture(String model) {
+    void everyHostGetsACardWithOrWithoutACustomPicture(String model) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, model);
             for (int i = 0; i < 3; i++) {
                 window.press(KeyCode.CONTROL, KeyCode.R);
                 settle(window);
             }
-            window.picture("hosts-" + model);
+            window.screenshot("hosts-" + model);
             var state = current(window).state();
             assertEquals(
                     state.hosts().size() + state.shared().stream().count(),
@@ -130,7 +130,7 @@ class HostViewWindowTest {
     }
 
     @Test
-    void branchesAreComparedWatchedAndSaved(@TempDir Path folder) {
+    void explorationBranchesCanBeComparedSavedAndReopened(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             window.typeInto(".explore #watch", "server0.term");
@@ -139,7 +139,9 @@ class HostViewWindowTest {
             click(window, "#host-server0 .host-timeout");
             window.until(
                     "the watch",
-                    () -> window.all(".watch-value").stream().anyMatch(it -> Nodes.say(it, "1")));
+                    () ->
+                            window.all(".watch-value").stream()
+                                    .anyMatch(it -> Nodes.containsText(it, "1")));
             window.click("#compare-branches");
             click(window, "#explore-back");
             click(window, "#host-server1 .host-timeout");
@@ -153,9 +155,9 @@ class HostViewWindowTest {
                                     .toList()
                                     .equals(List.of(true, true, false)));
             window.click("#show-code");
-            window.await(inspection.code().generatedProperty(), CodeSpot.Here.class::isInstance);
+            window.await(inspection.code().generatedProperty(), CodeSpot.Found.class::isInstance);
             WindowTest.awaitGeneratedCode(window);
-            window.picture("hosts-difference-and-code");
+            window.screenshot("hosts-difference-and-code");
 
             window.close("stays");
             window.click("#answer-1");
@@ -163,19 +165,19 @@ class HostViewWindowTest {
             window.chooseScenario(file);
             window.press(KeyCode.CONTROL, KeyCode.S);
             var scenario = window.model().explore().scenario();
-            window.await(scenario.toldProperty(), text -> text.startsWith("Saved"));
-            var before = visits(window);
+            window.await(scenario.messageProperty(), text -> text.startsWith("Saved"));
+            var before = tree(window);
             Fx.run(() -> scenario.open(file));
-            window.until("the saved tree", () -> visits(window) != before);
+            window.until("the saved tree", () -> tree(window) != before);
             settle(window);
-            assertEquals(3, visits(window).count());
+            assertEquals(3, tree(window).count());
             assertShows(window, "server2", "STOPPED");
             window.close("closes");
         }
     }
 
     @Test
-    void aCheckFromOutsideTheBoundsSaysSoAndIsLimited() {
+    void searchFromAnOutOfBoundsStateIsLabelledAndHasAStateLimit() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int term = 1; term <= 3; term++) {
@@ -189,7 +191,7 @@ class HostViewWindowTest {
             assertEquals("raft (outside its bounds)", search.name());
             assertEquals(1_000_000, search.plan().maxStates());
             assertEquals(30, BoundsType.valuesOf(search.instance().bounds()).get("terms"));
-            assertEquals(4, search.after().orElseThrow().length());
+            assertEquals(4, search.prefix().orElseThrow().length());
         }
     }
 

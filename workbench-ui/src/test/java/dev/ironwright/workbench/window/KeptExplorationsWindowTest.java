@@ -2,10 +2,10 @@ package dev.ironwright.workbench.window;
 
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.explore;
-import static dev.ironwright.workbench.window.ExploreWindowTest.fourSteps;
-import static dev.ironwright.workbench.window.ExploreWindowTest.scenario;
+import static dev.ironwright.workbench.window.ExploreWindowTest.openScenario;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
-import static dev.ironwright.workbench.window.ExploreWindowTest.visits;
+import static dev.ironwright.workbench.window.ExploreWindowTest.takeFourSteps;
+import static dev.ironwright.workbench.window.ExploreWindowTest.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -28,18 +28,18 @@ import java.util.List;
 class KeptExplorationsWindowTest {
 
     @Test
-    void oneComesBackFromAScenario() {
+    void previousExplorationCanBeRestoredAfterOpeningAScenario() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
-            fourSteps(window);
-            var mine = visits(window);
-            var here = current(window);
-            scenario(window, "paxos/duelling-proposers");
-            assertNotSame(mine, visits(window));
-            window.picture("60-exploration-kept");
+            takeFourSteps(window);
+            var original = tree(window);
+            var position = current(window);
+            openScenario(window, "paxos/duelling-proposers");
+            assertNotSame(original, tree(window));
+            window.screenshot("60-exploration-kept");
             window.click("#back-to-exploration");
             settle(window);
-            assertSame(here, current(window));
+            assertSame(position, current(window));
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
             assertEquals(0, current(window).depth(), "the scenario again");
@@ -55,17 +55,17 @@ class KeptExplorationsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.Z);
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            assertSame(mine, visits(window));
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("61-exploration-back-dark");
+            assertSame(original, tree(window));
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("61-exploration-back-dark");
         }
     }
 
     @Test
-    void jumpsRemovalsAndChangedBoundsAreUndone() {
+    void undoRevertsJumpsBranchRemovalsAndRestarts() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
-            fourSteps(window);
+            takeFourSteps(window);
             var end = current(window);
             window.clickLine(".visit-tree", "StartBallot");
             settle(window);
@@ -77,31 +77,31 @@ class KeptExplorationsWindowTest {
             settle(window);
             window.press(KeyCode.DELETE);
             settle(window);
-            assertEquals(1, visits(window).count());
+            assertEquals(1, tree(window).count());
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            assertEquals(5, visits(window).count());
+            assertEquals(5, tree(window).count());
             assertEquals(1, current(window).depth());
             window.press(KeyCode.CONTROL, KeyCode.Y);
             settle(window);
-            assertEquals(1, visits(window).count());
+            assertEquals(1, tree(window).count());
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            var mine = visits(window);
-            window.set("lastBallot", "2");
-            window.picture("62-bounds-changed");
+            var original = tree(window);
+            window.setBound("lastBallot", "2");
+            window.screenshot("62-bounds-changed");
             window.click("#explore-anew");
-            window.until("the new exploration", () -> visits(window) != mine);
+            window.until("the new exploration", () -> tree(window) != original);
             settle(window);
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            assertSame(mine, visits(window));
-            assertEquals(5, mine.count());
+            assertSame(original, tree(window));
+            assertEquals(5, original.count());
         }
     }
 
     @Test
-    void closingAsksForNotesThatNoScenarioHas(@TempDir Path folder) throws IOException {
+    void closingWithUnsavedNotesAsksForConfirmation(@TempDir Path folder) throws IOException {
         var other = Files.writeString(folder.resolve("mine.scenario"), "Another one\n");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "lock");
@@ -110,7 +110,7 @@ class KeptExplorationsWindowTest {
             window.type("mine");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             window.close("stays");
-            window.picture("63-notes");
+            window.screenshot("63-notes");
             window.click("#answer-1");
             settle(window);
             assertEquals(List.of("mine"), current(window).notes());
@@ -120,17 +120,17 @@ class KeptExplorationsWindowTest {
             assertEquals("Another one\n", Files.readString(other));
             window.click("#save-scenario");
             window.click("#answer-2");
-            var told = window.model().explore().scenario().toldProperty();
-            window.await(told, text -> text.startsWith("Saved"));
+            var message = window.model().explore().scenario().messageProperty();
+            window.await(message, text -> text.startsWith("Saved"));
             window.close("closes");
         }
     }
 
     @Test
-    void boundsAreThereAgainWhenOneComesBackToAModel() {
+    void enteredBoundsAreRestoredWhenAModelIsReopened() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
-            window.set("hosts", "4");
+            window.setBound("hosts", "4");
             window.clickLine(".library-tree", "die-hard");
             window.await(window.model().source().specProperty(), "die-hard"::equals);
             window.await(

@@ -15,22 +15,22 @@ import org.junit.jupiter.api.Test;
 class LastSessionWindowTest {
 
     @Test
-    void theLastModelAndPageOpenAgain() {
+    void lastModelAndPageAreRestoredAtStartup() {
         var settings = Settings.inMemory();
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings)) {
-            Fx.run(() -> new LastSession(settings).remember(window.model()));
+            Fx.run(() -> new LastSession(settings).persistChanges(window.model()));
             window.open("lock");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-            explored(window);
+            awaitExplorePage(window);
         }
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings)) {
             Fx.run(() -> new LastSession(settings).reopen(window.model()));
-            explored(window);
+            awaitExplorePage(window);
             assertEquals("lock", window.model().source().specProperty().get());
         }
     }
 
-    private static void explored(OpenWindow window) {
+    private static void awaitExplorePage(OpenWindow window) {
         window.await(window.model().pageProperty(), Page.EXPLORE::equals);
         ExploreWindowTest.settle(window);
     }

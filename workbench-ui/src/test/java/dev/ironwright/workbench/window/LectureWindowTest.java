@@ -24,23 +24,23 @@ class LectureWindowTest {
     private static final String PROTOCOL = "viewstamped-replication";
 
     @Test
-    void theLectureOnViewChangesIsGivenFromTheWindow(@TempDir Path folder) throws Exception {
+    void keyboardInstructionsOfTheViewChangeLessonWork(@TempDir Path folder) throws Exception {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             choose(window, "viewstamped", PROTOCOL, 1);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-            window.until("the explorer", () -> window.model().explore().visits().isPresent());
-            ExploreWindowTest.scenario(window, PROTOCOL + "/prepared-and-carried-over");
+            window.until("the explorer", () -> window.model().explore().tree().isPresent());
+            ExploreWindowTest.openScenario(window, PROTOCOL + "/prepared-and-carried-over");
             for (int i = 0; i < 7; i++) {
                 window.press(KeyCode.ALT, KeyCode.RIGHT);
                 settle(window);
             }
             assertTrue(
                     current(window)
-                            .standing()
+                            .claimResults()
                             .orElseThrow()
                             .goals()
                             .contains("PreparedIsCarriedOver"));
-            window.picture("80-lecture-new-view");
+            window.screenshot("80-lecture-new-view");
             var change = folder.resolve("view-change.svg");
             window.chooseFiles(change);
             window.press(KeyCode.CONTROL, KeyCode.T);
@@ -50,7 +50,7 @@ class LectureWindowTest {
             choose(window, "any-log", PROTOCOL + ":any-log", 2);
             run(window);
             window.press(KeyCode.SHIFT, KeyCode.F11);
-            window.focused(".hosts");
+            window.awaitFocus(".hosts");
             settle(window);
             window.press(KeyCode.HOME);
             for (int i = 0; i < 7; i++) {
@@ -58,7 +58,7 @@ class LectureWindowTest {
             }
             settle(window);
             assertEquals(7, current(window).depth());
-            window.picture("81-lecture-wrong-log");
+            window.screenshot("81-lecture-wrong-log");
             var slide = folder.resolve("wrong-log.svg");
             window.chooseFiles(slide);
             window.press(KeyCode.CONTROL, KeyCode.T);

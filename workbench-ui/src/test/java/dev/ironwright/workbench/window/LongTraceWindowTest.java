@@ -64,7 +64,8 @@ class LongTraceWindowTest {
             """;
 
     @Test
-    void whatMattersIsFoundAmongHeartbeats(@TempDir Path folder) throws IOException {
+    void longTraceSupportsWatchesFoldingHiddenHostsAndComparison(@TempDir Path folder)
+            throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, folder);
             assertEquals(42, step(window));
@@ -72,9 +73,9 @@ class LongTraceWindowTest {
             window.until("what is wrong", () -> window.shows(".watch-problem"));
             watch(window, "server0.log.size()");
             window.until("its value", () -> value(window).equals("2"));
-            window.picture("81-watched");
+            window.screenshot("81-watched");
 
-            window.focused("#watch");
+            window.awaitFocus("#watch");
             window.press(KeyCode.CONTROL, KeyCode.UP);
             assertEquals(21, step(window));
             assertEquals("1", Fx.call(() -> value(window)));
@@ -83,14 +84,14 @@ class LongTraceWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DOWN);
             assertEquals(42, step(window));
 
-            textIsSelectedAndCopied(window);
-            repeatedStepsAreOneUntilUnfolded(window);
-            hostsAreHiddenAndComeBack(window);
-            theTraceBeforeAnEditIsShownBeside(window, folder);
+            assertTextCanBeCopied(window);
+            assertRepeatedStepsFold(window);
+            assertHostsCanBeHidden(window);
+            assertComparisonWithEarlierTrace(window, folder);
         }
     }
 
-    private static void theTraceBeforeAnEditIsShownBeside(OpenWindow window, Path folder)
+    private static void assertComparisonWithEarlierTrace(OpenWindow window, Path folder)
             throws IOException {
         Files.writeString(folder.resolve("Beats.java"), BEATS.replace("20", "15"));
         window.press(KeyCode.F5);
@@ -104,11 +105,11 @@ class LongTraceWindowTest {
         window.click("#divergence");
         assertEquals(16, step(window));
         window.until("both states", () -> window.all(".card-changed").size() == 2);
-        window.picture("85-two-executions");
+        window.screenshot("85-two-executions");
         window.press(KeyCode.END);
         window.press(KeyCode.DOWN);
         assertEquals(32, step(window));
-        window.picture("86-the-longer-goes-on");
+        window.screenshot("86-the-longer-goes-on");
         window.click("#compare");
         window.press(KeyCode.UP);
         window.press(KeyCode.ENTER);
@@ -116,9 +117,9 @@ class LongTraceWindowTest {
         assertTrue(window.shows(".code-spot"));
     }
 
-    private static void textIsSelectedAndCopied(OpenWindow window) {
+    private static void assertTextCanBeCopied(OpenWindow window) {
         window.drag(".banner-headline", ".banner-evidence");
-        window.picture("90-selected-text");
+        window.screenshot("90-selected-text");
         window.press(KeyCode.CONTROL, KeyCode.C);
         assertEquals(
                 "beats · Violated: Short[a=server0] is false after 42 steps.\n"
@@ -127,7 +128,7 @@ class LongTraceWindowTest {
                 Fx.call(() -> Clipboard.getSystemClipboard().getString()));
     }
 
-    private static void repeatedStepsAreOneUntilUnfolded(OpenWindow window) {
+    private static void assertRepeatedStepsFold(OpenWindow window) {
         assertEquals(5, lines(window));
         window.clickLine(".steps", "steps 2 to 21");
         assertEquals(20, step(window));
@@ -135,32 +136,32 @@ class LongTraceWindowTest {
         assertEquals(21, step(window));
         window.press(KeyCode.UP);
         assertEquals(20, step(window));
-        window.picture("82-repeated-steps");
+        window.screenshot("82-repeated-steps");
         window.press(KeyCode.ENTER);
         assertEquals(24, lines(window));
         window.press(KeyCode.UP);
         assertEquals(19, step(window));
-        window.picture("83-unfolded-steps");
+        window.screenshot("83-unfolded-steps");
         window.press(KeyCode.ENTER);
         assertEquals(5, lines(window));
         window.press(KeyCode.UP);
         assertEquals(0, step(window));
     }
 
-    private static void hostsAreHiddenAndComeBack(OpenWindow window) {
+    private static void assertHostsCanBeHidden(OpenWindow window) {
         window.click("#shown-hosts");
         window.press(KeyCode.DOWN);
         window.press(KeyCode.DOWN);
         window.press(KeyCode.ENTER);
-        window.until("a hidden host", () -> hidden(window).endsWith("; hidden: server1"));
-        window.picture("84-hidden-host");
+        window.until("a hidden host", () -> hostsMenuText(window).endsWith("; hidden: server1"));
+        window.screenshot("84-hidden-host");
         window.click("#shown-hosts");
         window.press(KeyCode.UP);
         window.press(KeyCode.ENTER);
-        window.until("all hosts", () -> !hidden(window).contains("hidden"));
+        window.until("all hosts", () -> !hostsMenuText(window).contains("hidden"));
     }
 
-    private static String hidden(OpenWindow window) {
+    private static String hostsMenuText(OpenWindow window) {
         return window.node("#shown-hosts").getAccessibleText();
     }
 
@@ -174,8 +175,8 @@ class LongTraceWindowTest {
         window.open(file.toString());
         window.press(KeyCode.F5);
         window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-        window.focused(".trace");
-        assertTrue(window.model().trace().showingProperty().get().isPresent());
+        window.awaitFocus(".trace");
+        assertTrue(window.model().trace().displayedTraceProperty().get().isPresent());
     }
 
     private static void watch(OpenWindow window, String expression) {

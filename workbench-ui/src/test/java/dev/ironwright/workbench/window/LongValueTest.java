@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.invariants.report.diagram.Sequence;
 import dev.ironwright.workbench.trace.PathViewModel;
-import dev.ironwright.workbench.trace.PathViewModel.Drawn;
+import dev.ironwright.workbench.trace.PathViewModel.Content;
 import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.model.Field;
 import dev.ironwright.workbench.trace.model.StateCard;
@@ -24,13 +24,13 @@ class LongValueTest {
     record Server(List<Integer> log) {}
 
     @Test
-    void elementsThatDidNotChangeAreCounted() {
+    void unchangedListElementsAreCollapsedUntilExpanded() {
         Fx.start();
         var fields = Field.compare(Optional.of(server(100)), server(101));
         var path = new PathViewModel(_ -> {});
         var cards = List.of(new StateCard("server0", 0, fields));
         Fx.run(() -> {
-            path.show(new Drawn(List.of(), Sequence.EMPTY, cards, List.of()), 0);
+            path.show(new Content(List.of(), Sequence.EMPTY, cards, List.of()), 0);
             var view = new StateView(path);
             new Scene(view).getRoot().applyCss();
             var more = (Hyperlink) view.lookup(".field-more");

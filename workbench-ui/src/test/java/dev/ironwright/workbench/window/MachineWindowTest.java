@@ -20,38 +20,39 @@ import java.util.List;
 /// Checks that Raft's state machine diagram follows the selected step of a trace.
 class MachineWindowTest {
 
-    private static final PseudoClass NOW = PseudoClass.getPseudoClass("now");
+    private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("now");
 
     @Test
-    void theTraceWalksThroughTheStateMachine() {
+    void stateMachineHighlightsFollowTheSelectedStep() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("raft");
-            window.set("terms", "1");
-            window.set("entries", "1");
+            window.setBound("terms", "1");
+            window.setBound("entries", "1");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.click("#show-state-machine");
             window.until("three states", () -> boxes(window).size() == 3);
-            window.until("a step", () -> here(window).equals(List.of("FOLLOWER", "LEADER")));
-            window.picture("70-state-machine");
+            window.until(
+                    "a step", () -> occupiedStates(window).equals(List.of("FOLLOWER", "LEADER")));
+            window.screenshot("70-state-machine");
             assertLabelsFit(window);
             window.press(KeyCode.HOME);
-            window.until("all follow", () -> here(window).equals(List.of("FOLLOWER")));
+            window.until("all follow", () -> occupiedStates(window).equals(List.of("FOLLOWER")));
             window.press(KeyCode.RIGHT);
-            window.until("one stands", () -> here(window).contains("CANDIDATE"));
+            window.until("one stands", () -> occupiedStates(window).contains("CANDIDATE"));
 
             window.click("#machine-fields");
             window.press(KeyCode.DOWN);
-            window.picture("71-state-machine-fields");
+            window.screenshot("71-state-machine-fields");
             window.press(KeyCode.ESCAPE);
-            Fx.run(() -> window.appearance().toggle());
+            Fx.run(() -> window.appearance().toggleTheme());
             Fx.run(() -> window.appearance().scale(1.75));
-            window.picture("72-state-machine-dark-large");
+            window.screenshot("72-state-machine-dark-large");
             Fx.run(() -> window.appearance().scale(1));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             window.clickTab("State machine");
-            window.picture("73-state-machine-of-a-search");
+            window.screenshot("73-state-machine-of-a-search");
         }
     }
 
@@ -60,9 +61,9 @@ class MachineWindowTest {
     }
 
     /// The titles of the states in which a host is after the selected step.
-    private static List<String> here(OpenWindow window) {
+    private static List<String> occupiedStates(OpenWindow window) {
         return boxes(window).stream()
-                .filter(box -> box.getPseudoClassStates().contains(NOW))
+                .filter(box -> box.getPseudoClassStates().contains(CURRENT))
                 .map(box -> ((Label) box.lookup(".machine-title")).getText())
                 .toList();
     }

@@ -56,13 +56,13 @@ class MenuBarWindowTest {
     void theToolbarFitsTheNarrowestWindow() {
         try (var window = new OpenWindow(Theme.LIGHT, 960, 600)) {
             assertTrue(Fx.call(() -> window.node(".toolbar").minWidth(-1)) <= 960);
-            window.picture("toolbar-narrow");
+            window.screenshot("toolbar-narrow");
         }
     }
 
     @Test
     @DisabledOnOs(value = OS.MAC, disabledReason = "macOS has no mnemonics")
-    void altWithALetterOpensAMenu() {
+    void altMnemonicOpensItsMenu() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var bar = (MenuBar) Fx.call(() -> window.node(".menu-bar"));
             window.press(KeyCode.ALT, KeyCode.X);
@@ -86,10 +86,10 @@ class MenuBarWindowTest {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.press(KeyCode.SHIFT, KeyCode.F11);
             assertFalse(Fx.call(() -> window.shows(".menu-bar")));
-            window.focused(".hosts");
+            window.awaitFocus(".hosts");
             window.press(KeyCode.HOME);
             window.press(KeyCode.ALT);
             window.press(KeyCode.RIGHT);
@@ -112,7 +112,7 @@ class MenuBarWindowTest {
                                 .findFirst()
                                 .orElseThrow()));
         window.until("the menu " + title, () -> shownMenu().isPresent());
-        Fx.pulses(2);
+        Fx.awaitPulses(2);
         return Fx.call(() -> shownMenu().orElseThrow());
     }
 
@@ -121,13 +121,13 @@ class MenuBarWindowTest {
         Fx.run(() ->
                 click(
                         menu.getScene().getRoot().lookupAll(".menu-item").stream()
-                                .filter(it -> Nodes.say(it, item))
+                                .filter(it -> Nodes.containsText(it, item))
                                 .findFirst()
                                 .orElseThrow()));
     }
 
     private static void click(Node node) {
-        var box = Nodes.box(node);
+        var box = Nodes.screenBounds(node);
         var robot = new Robot();
         robot.mouseMove(box.getCenterX(), box.getCenterY());
         robot.mouseClick(MouseButton.PRIMARY);

@@ -44,7 +44,7 @@ class ModelChangeWindowTest {
         Fx.run(() -> window.model().pageProperty().set(Page.MODEL));
         window.press(KeyCode.F5);
         window.await(window.model().pageProperty(), Page.TRACE::equals);
-        window.focused(".trace");
+        window.awaitFocus(".trace");
     }
 
     private static SequenceView diagram(OpenWindow window) {

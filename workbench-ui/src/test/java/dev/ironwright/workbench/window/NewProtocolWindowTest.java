@@ -20,7 +20,7 @@ import java.nio.file.Path;
 class NewProtocolWindowTest {
 
     @Test
-    void aNewProjectAndItsImplementationCanShareAParentFolder(@TempDir Path folder) {
+    void newProjectAndItsImplementationCanShareAParentFolder(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.chooseFiles(folder.resolve("my-protocol"));
             window.click("#start-new");
@@ -31,7 +31,8 @@ class NewProtocolWindowTest {
             window.press(KeyCode.SHIFT, KeyCode.F9);
             var report =
                     window.await(
-                            window.model().samples().code().toldProperty(), it -> !it.isEmpty());
+                            window.model().analyses().generation().reportProperty(),
+                            it -> !it.isEmpty());
             assertTrue(
                     Files.exists(folder.resolve("my-protocol-generated/pom.xml")),
                     report::toString);
@@ -39,13 +40,13 @@ class NewProtocolWindowTest {
     }
 
     @Test
-    void aProtocolIsBegunAndExplored(@TempDir Path folder) {
+    void projectCreatedFromATemplatePassesItsCheck(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            window.picture("60-nothing-open-dark");
+            window.screenshot("60-nothing-open-dark");
             window.chooseFiles(folder.resolve("café lock"));
             window.press(KeyCode.CONTROL, KeyCode.N);
             window.until("the question", () -> window.shows("#answer-1"));
-            window.picture("61-new-protocol-dark");
+            window.screenshot("61-new-protocol-dark");
             window.click("#answer-2");
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);

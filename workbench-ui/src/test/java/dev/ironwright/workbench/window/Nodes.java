@@ -12,13 +12,13 @@ final class Nodes {
     private Nodes() {}
 
     /// Where it is on the screen.
-    static Bounds box(Node node) {
+    static Bounds screenBounds(Node node) {
         return node.localToScreen(node.getLayoutBounds());
     }
 
     static boolean isShown(Node node) {
-        for (var at = node; at != null; at = at.getParent()) {
-            if (!at.isVisible()) {
+        for (var ancestor = node; ancestor != null; ancestor = ancestor.getParent()) {
+            if (!ancestor.isVisible()) {
                 return false;
             }
         }
@@ -26,16 +26,16 @@ final class Nodes {
     }
 
     /// True when the node or a label in it has this text.
-    static boolean say(Node node, String text) {
-        var own = node instanceof Labeled cell && cell.getText() != null ? cell.getText() : "";
-        return own.contains(text)
+    static boolean containsText(Node node, String text) {
+        var ownText = node instanceof Labeled cell && cell.getText() != null ? cell.getText() : "";
+        return ownText.contains(text)
                 || node.lookupAll(".label").stream()
                         .anyMatch(label -> ((Labeled) label).getText().contains(text));
     }
 
     /// What a key sends to the node that has the focus.
-    static KeyEvent typed(String sign) {
+    static KeyEvent keyTypedEvent(String character) {
         return new KeyEvent(
-                KeyEvent.KEY_TYPED, sign, "", KeyCode.UNDEFINED, false, false, false, false);
+                KeyEvent.KEY_TYPED, character, "", KeyCode.UNDEFINED, false, false, false, false);
     }
 }

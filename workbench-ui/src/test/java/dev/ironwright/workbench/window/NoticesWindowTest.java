@@ -13,23 +13,24 @@ import java.time.Duration;
 class NoticesWindowTest {
 
     @Test
-    void aNoticeExpiresUnlessHoveredAndMovesNothing() {
+    void noticeExpiresUnlessHoveredAndDoesNotShiftTheLayout() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {
             var notices = window.notices();
             window.click(".start-title");
-            var page = Fx.call(() -> Nodes.box(window.node(".start-page")));
-            Fx.run(() -> notices.fault(new IllegalStateException("The disk is full. ".repeat(9))));
+            var page = Fx.call(() -> Nodes.screenBounds(window.node(".start-page")));
+            Fx.run(() ->
+                    notices.reportError(new IllegalStateException("The disk is full. ".repeat(9))));
             // Hovering first stops the clock, so the next notice cannot expire on a slow machine.
             window.click(".notice-fault > .label");
             window.await(notices.pausedProperty(), paused -> paused);
-            Fx.run(() -> notices.tell("Saved"));
+            Fx.run(() -> notices.inform("Saved"));
             window.click(".notice-information > .label");
-            window.picture("notices");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("notices-dark");
-            assertEquals(page, Fx.call(() -> Nodes.box(window.node(".start-page"))));
+            window.screenshot("notices");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("notices-dark");
+            assertEquals(page, Fx.call(() -> Nodes.screenBounds(window.node(".start-page"))));
 
-            Fx.run(() -> notices.tell("Saved"));
+            Fx.run(() -> notices.inform("Saved"));
             window.await(notices.pausedProperty(), paused -> paused);
             Fx.run(() -> notices.elapse(Duration.ofHours(1)));
             assertTrue(Fx.call(() -> window.shows(".notice-information")));

@@ -61,12 +61,12 @@ final class OpenWindow implements AutoCloseable {
     OpenWindow(Theme theme, double width, double height, Settings settings) {
         Fx.start();
         appearance = Fx.call(() -> new Appearance(theme));
-        var threads = new Threads(pool, Platform::runLater, notices::fault);
+        var threads = new Threads(pool, Platform::runLater, notices::reportError);
         model = Fx.call(() -> new WorkbenchViewModel(Services.real(), settings, threads, notices));
         stage = Fx.call(() -> show(width, height));
         await(model.library().loadingProperty(), loading -> !loading);
         until("the focus of the window", stage::isFocused);
-        Fx.pulses(3);
+        Fx.awaitPulses(3);
     }
 
     private Stage show(double width, double height) {
@@ -75,7 +75,7 @@ final class OpenWindow implements AutoCloseable {
         var shown = new Stage();
         var scene = new Scene(workbench.root());
         workbench.install(scene);
-        workbench.guard(shown, () -> {});
+        workbench.confirmOnClose(shown, () -> {});
         shown.setScene(scene);
         shown.setX(0);
         shown.setY(0);
@@ -99,17 +99,17 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Waits until the value is as wanted, and gives it.
-    <T> T await(ObservableValue<T> value, Predicate<? super T> wanted) {
-        return Fx.await(value, wanted, this::situation);
+    <T> T await(ObservableValue<T> value, Predicate<? super T> condition) {
+        return Fx.await(value, condition, this::diagnostics);
     }
 
     /// Waits until this is so.
-    void until(String what, BooleanSupplier met) {
-        Fx.until(what, met, this::situation);
+    void until(String description, BooleanSupplier condition) {
+        Fx.until(description, condition, this::diagnostics);
     }
 
     /// How things stand, for the message of a test that waited in vain.
-    private String situation() {
+    private String diagnostics() {
         var source = model.source();
         return "focus=%s on %s, page=%s, source=%s dirty=%s starting with \"%s\", run=%s, notices=%s"
                 .formatted(
@@ -139,7 +139,7 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Puts a value into a field of the form.
-    void set(String bound, String value) {
+    void setBound(String bound, String value) {
         Fx.run(() ->
                 model.form().bounds().fieldsProperty().get().stream()
                         .filter(field -> field.name().equals(bound))
@@ -149,9 +149,9 @@ final class OpenWindow implements AutoCloseable {
     /// Asks for the menu of what the selector finds, as the right button of the mouse does, and
     /// waits until it is shown.
     void contextMenu(String selector, String menu) {
-        settle(selector);
+        awaitStableBounds(selector);
         Fx.run(() -> {
-            var box = Nodes.box(node(selector));
+            var box = Nodes.screenBounds(node(selector));
             var robot = new Robot();
             robot.mouseMove(box.getCenterX(), box.getCenterY());
             robot.mouseClick(MouseButton.SECONDARY);
@@ -166,7 +166,7 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Keeps a picture of the same content in a larger window than the screen here could hold.
-    void picture(String name, double width, double height) {
+    void screenshot(String name, double width, double height) {
         Pictures.write(Fx.call(() -> Pictures.enlarged(stage, width, height)), name);
     }
 
@@ -178,7 +178,7 @@ final class OpenWindow implements AutoCloseable {
             List.of(keys).forEach(robot::keyPress);
             List.of(keys).reversed().forEach(robot::keyRelease);
         });
-        Fx.pulses(2);
+        Fx.awaitPulses(2);
     }
 
     /// Types letters, digits and hyphens.
@@ -197,38 +197,38 @@ final class OpenWindow implements AutoCloseable {
         Fx.run(() ->
                 text.chars()
                         .mapToObj(Character::toString)
-                        .map(Nodes::typed)
+                        .map(Nodes::keyTypedEvent)
                         .forEach(event -> Event.fireEvent(node(selector), event)));
-        Fx.pulses(2);
+        Fx.awaitPulses(2);
     }
 
     /// Clicks the middle of the first node that the selector finds, once it has come to rest there.
     void click(String selector) {
-        settle(selector);
+        awaitStableBounds(selector);
         Fx.run(() -> {
-            var box = Nodes.box(node(selector));
+            var box = Nodes.screenBounds(node(selector));
             var robot = new Robot();
             robot.mouseMove(box.getCenterX(), box.getCenterY());
             robot.mouseClick(MouseButton.PRIMARY);
         });
-        Fx.pulses(2);
+        Fx.awaitPulses(2);
     }
 
     /// Drags the mouse from the left edge of one node to the right edge of another, which the selectors find.
     void drag(String from, String to) {
-        settle(from);
+        awaitStableBounds(from);
         var robot = Fx.call(Robot::new);
         Fx.run(() -> {
-            var box = Nodes.box(node(from));
+            var box = Nodes.screenBounds(node(from));
             robot.mouseMove(box.getMinX() + 1, box.getCenterY());
             robot.mousePress(MouseButton.PRIMARY);
         });
         Fx.run(() -> {
-            var box = Nodes.box(node(to));
+            var box = Nodes.screenBounds(node(to));
             robot.mouseMove(box.getMaxX() - 1, box.getCenterY());
         });
         Fx.run(() -> robot.mouseRelease(MouseButton.PRIMARY));
-        Fx.pulses(2);
+        Fx.awaitPulses(2);
     }
 
     /// The place of the manual that was opened last.
@@ -252,11 +252,11 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Does what a click on the cross of the window does.
-    void close(String what) {
+    void close(String expectedOutcome) {
         Fx.run(() ->
                 Event.fireEvent(stage, new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)));
-        Fx.pulses(2);
-        assertEquals(what, isShown() ? "stays" : "closes");
+        Fx.awaitPulses(2);
+        assertEquals(expectedOutcome, isShown() ? "stays" : "closes");
     }
 
     boolean isShown() {
@@ -296,7 +296,7 @@ final class OpenWindow implements AutoCloseable {
     private @Nullable Node line(String selector, String text) {
         return find(selector).stream()
                 .flatMap(list -> list.lookupAll(".cell").stream())
-                .filter(node -> node.isVisible() && Nodes.say(node, text))
+                .filter(node -> node.isVisible() && Nodes.containsText(node, text))
                 .findFirst()
                 .orElse(null);
     }
@@ -304,33 +304,33 @@ final class OpenWindow implements AutoCloseable {
     /// Clicks, and waits until what was clicked has the focus: keys pressed before go elsewhere.
     void clickInto(String selector) {
         click(selector);
-        focused(selector);
+        awaitFocus(selector);
     }
 
     /// Waits until the focus is on the node, or on a part of it.
-    void focused(String selector) {
+    void awaitFocus(String selector) {
         until("the focus of " + selector, () -> holdsFocus(selector));
     }
 
     /// True when the focus is on the node, or on a part of it.
     boolean holdsFocus(String selector) {
-        var holder = stage.getScene().getFocusOwner();
-        var wanted = find(selector);
-        while (holder != null && wanted.filter(holder::equals).isEmpty()) {
-            holder = holder.getParent();
+        var focusOwner = stage.getScene().getFocusOwner();
+        var target = find(selector);
+        while (focusOwner != null && target.filter(focusOwner::equals).isEmpty()) {
+            focusOwner = focusOwner.getParent();
         }
-        return holder != null;
+        return focusOwner != null;
     }
 
     /// Waits until the node is there, has its size, and is where it was when the window was drawn
     /// before: what has just been shown has neither.
-    private void settle(String selector) {
+    private void awaitStableBounds(String selector) {
         var before = new AtomicReference<>(EMPTY);
         until(
                 selector + " at rest",
                 () -> {
-                    var now = find(selector).map(Nodes::box).orElse(EMPTY);
-                    return !now.isEmpty() && now.equals(before.getAndSet(now));
+                    var bounds = find(selector).map(Nodes::screenBounds).orElse(EMPTY);
+                    return !bounds.isEmpty() && bounds.equals(before.getAndSet(bounds));
                 });
     }
 
@@ -374,8 +374,8 @@ final class OpenWindow implements AutoCloseable {
     }
 
     /// Keeps a picture of the window for a person to look at.
-    void picture(String name) {
-        Fx.pulses(4);
+    void screenshot(String name) {
+        Fx.awaitPulses(4);
         var image = Fx.call(() -> stage.getScene().snapshot(null));
         Pictures.write(image, name);
     }

@@ -21,10 +21,10 @@ import java.util.List;
 class PictureWindowTest {
 
     @Test
-    void theArrowKeysStepThroughThePicture(@TempDir Path folder) throws IOException {
+    void statePictureFollowsArrowKeyNavigation(@TempDir Path folder) throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
-            find(window);
+            runSearch(window);
             window.click("#show-picture");
             window.until("the third host", () -> texts(window).contains("host2"));
             window.press(KeyCode.HOME);
@@ -32,7 +32,7 @@ class PictureWindowTest {
             assertFalse(Fx.call(() -> texts(window)).contains("lock, epoch 2"));
             window.press(KeyCode.RIGHT);
             window.until("the lock on its way", () -> texts(window).contains("lock, epoch 2"));
-            window.picture("80-picture-lock");
+            window.screenshot("80-picture-lock");
             var file = folder.resolve("state.svg");
             save(window, "#save-picture", file);
             assertTrue(Files.readString(file).contains(">lock, epoch 2</text>"));
@@ -41,19 +41,19 @@ class PictureWindowTest {
             window.until("Explore", () -> window.shows(".explore"));
             window.click(".explore #show-picture");
             window.until("the same state", () -> texts(window).contains("lock, epoch 2"));
-            window.picture("81-picture-explore");
+            window.screenshot("81-picture-explore");
         }
     }
 
     @Test
-    void historiesAndSmallSystemsAreDrawnAndSaved(@TempDir Path folder) {
+    void historyAndStateGraphDiagramsCanBeShownAndExported(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("single-copy-register");
-            window.set("servers", "2");
-            find(window);
+            window.setBound("servers", "2");
+            runSearch(window);
             window.click("#show-history");
             window.until("the read", () -> texts(window).contains("Read → -"));
-            window.picture("85-history");
+            window.screenshot("85-history");
             save(window, "#save-picture", folder.resolve("history.pdf"));
 
             window.press(KeyCode.CONTROL, KeyCode.E);
@@ -65,14 +65,14 @@ class PictureWindowTest {
             window.until("the servers", () -> window.shows(".explore .machine-box"));
 
             window.open("lock");
-            find(window);
+            runSearch(window);
             window.click("#show-state-machine");
             window.until("the state machine", () -> window.shows(".machine-box"));
             window.click("#machine-host");
             window.press(KeyCode.END);
             window.press(KeyCode.ENTER);
             window.until("all states", () -> window.all(".machine-box").size() == 11);
-            window.picture("86-system");
+            window.screenshot("86-system");
             save(window, "#save-machine", folder.resolve("system.puml"));
         }
     }
@@ -84,35 +84,35 @@ class PictureWindowTest {
     }
 
     @Test
-    void noTextLiesOnAnother() {
+    void pictureLabelsNeverOverlap() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             for (var protocol : List.of("raft", "paxos")) {
                 window.open(protocol);
-                window.set("lastBallot", "2");
-                window.set("candidates", "0,1");
-                window.set("entries", "1");
-                find(window);
+                window.setBound("lastBallot", "2");
+                window.setBound("candidates", "0,1");
+                window.setBound("entries", "1");
+                runSearch(window);
                 if (!window.shows(".picture")) {
                     window.click("#show-picture");
                 }
                 window.until(protocol + " drawn", () -> texts(window).size() > 6);
-                window.picture("82-picture-" + protocol);
+                window.screenshot("82-picture-" + protocol);
                 int steps = window.model().trace().stepsProperty().get().size();
                 for (int i = 1; i < steps; i++) {
                     window.press(KeyCode.LEFT);
-                    assertApart(window);
+                    assertNoTextOverlaps(window);
                 }
                 window.press(KeyCode.END);
-                Fx.run(() -> window.appearance().toggle());
+                Fx.run(() -> window.appearance().toggleTheme());
                 Fx.run(() -> window.appearance().scale(1.75));
-                window.picture("83-picture-" + protocol + "-dark-large", 1920, 1080);
-                Fx.run(() -> window.appearance().toggle());
+                window.screenshot("83-picture-" + protocol + "-dark-large", 1920, 1080);
+                Fx.run(() -> window.appearance().toggleTheme());
                 Fx.run(() -> window.appearance().scale(1));
             }
         }
     }
 
-    private static void find(OpenWindow window) {
+    private static void runSearch(OpenWindow window) {
         window.press(KeyCode.F5);
         window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
         window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
@@ -122,7 +122,7 @@ class PictureWindowTest {
         return window.all(".picture-text").stream().map(text -> ((Text) text).getText()).toList();
     }
 
-    private static void assertApart(OpenWindow window) {
+    private static void assertNoTextOverlaps(OpenWindow window) {
         var texts =
                 Fx.call(() ->
                         window.all(".picture-text").stream()

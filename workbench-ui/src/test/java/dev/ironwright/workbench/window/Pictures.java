@@ -32,10 +32,10 @@ final class Pictures {
             stage.getScene().setRoot(new Group());
             var large = new Scene(root, width, height);
             large.snapshot(null);
-            var taken = large.snapshot(null);
+            var snapshot = large.snapshot(null);
             large.setRoot(new Group());
             stage.getScene().setRoot(root);
-            return taken;
+            return snapshot;
         });
     }
 
@@ -56,13 +56,13 @@ final class Pictures {
     /// A PNG file without transparency. That of `ImageIO` takes eight times as long, and there are many.
     private static byte[] png(int width, int height, int[] pixels) throws IOException {
         var lines = ByteBuffer.allocate(height * (3 * width + 1));
-        for (int at = 0; at < pixels.length; at++) {
-            if (at % width == 0) {
+        for (int index = 0; index < pixels.length; index++) {
+            if (index % width == 0) {
                 lines.put((byte) 0);
             }
-            lines.put((byte) (pixels[at] >> 16))
-                    .put((byte) (pixels[at] >> 8))
-                    .put((byte) pixels[at]);
+            lines.put((byte) (pixels[index] >> 16))
+                    .put((byte) (pixels[index] >> 8))
+                    .put((byte) pixels[index]);
         }
         var packed = new ByteArrayOutputStream();
         var deflater = new Deflater(Deflater.BEST_SPEED);
@@ -75,19 +75,20 @@ final class Pictures {
         var file = new ByteArrayOutputStream();
         var out = new DataOutputStream(file);
         out.writeLong(0x89504E470D0A1A0AL);
-        part(out, "IHDR", size.put(new byte[] {8, 2, 0, 0, 0}).array());
-        part(out, "IDAT", packed.toByteArray());
-        part(out, "IEND", new byte[0]);
+        writeChunk(out, "IHDR", size.put(new byte[] {8, 2, 0, 0, 0}).array());
+        writeChunk(out, "IDAT", packed.toByteArray());
+        writeChunk(out, "IEND", new byte[0]);
         return file.toByteArray();
     }
 
-    private static void part(DataOutputStream out, String type, byte[] data) throws IOException {
-        var sum = new CRC32();
-        sum.update(type.getBytes(StandardCharsets.US_ASCII));
-        sum.update(data);
+    private static void writeChunk(DataOutputStream out, String type, byte[] data)
+            throws IOException {
+        var checksum = new CRC32();
+        checksum.update(type.getBytes(StandardCharsets.US_ASCII));
+        checksum.update(data);
         out.writeInt(data.length);
         out.writeBytes(type);
         out.write(data);
-        out.writeInt((int) sum.getValue());
+        out.writeInt((int) checksum.getValue());
     }
 }

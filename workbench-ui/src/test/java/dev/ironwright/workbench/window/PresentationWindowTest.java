@@ -2,7 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
-import static dev.ironwright.workbench.window.ExploreWindowTest.visits;
+import static dev.ironwright.workbench.window.ExploreWindowTest.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -33,8 +33,8 @@ class PresentationWindowTest {
         "view-changes/two-leaders, 1280, 800, 1",
         "view-changes/two-leaders, 1920, 1080, 1.75"
     })
-    void eachQuestionComesBeforeItsSteps(String name, int width, int height, double scale)
-            throws IOException {
+    void presentationAsksEachQuestionBeforeRevealingItsSteps(
+            String name, int width, int height, double scale) throws IOException {
         var file = Path.of("..", "course", name + ".scenario");
         var lines = Scenario.parse(name, Files.readString(file)).lines();
         try (var window = new OpenWindow(Theme.LIGHT, width, height)) {
@@ -45,17 +45,17 @@ class PresentationWindowTest {
             settle(window);
             var questions = window.model().explore().scenario().questions();
             var picture = "lesson-%s-%d-".formatted(name.substring(name.indexOf('/') + 1), width);
-            int asked = 0;
+            int answered = 0;
             while (questions.question().isPresent()
-                    || current(window) != visits(window).path().getLast()) {
-                window.picture(picture + "%02d-%d".formatted(current(window).depth(), asked));
+                    || current(window) != tree(window).path().getLast()) {
+                window.screenshot(picture + "%02d-%d".formatted(current(window).depth(), answered));
                 assertFalse(Fx.call(() -> window.shows(".visit-tree")));
                 if (Fx.call(() -> window.shows("#answer"))) {
                     var question = questions.question();
                     assertTrue(current(window).depth() < question.orElseThrow().position());
                     window.click("#reveal-answer");
                     window.until("the answer", () -> !questions.question().equals(question));
-                    asked++;
+                    answered++;
                 } else {
                     int depth = current(window).depth();
                     window.press(KeyCode.RIGHT);
@@ -63,11 +63,11 @@ class PresentationWindowTest {
                 }
                 settle(window);
             }
-            window.picture(picture + "end");
+            window.screenshot(picture + "end");
             assertEquals(
                     name.endsWith("failover"),
                     Fx.call(() -> window.shows("#host-replica0 .host-status")));
-            assertEquals(lines.stream().filter(Line.Ask.class::isInstance).count(), asked);
+            assertEquals(lines.stream().filter(Line.Ask.class::isInstance).count(), answered);
             assertEquals(
                     lines.stream().filter(Line.Play.class::isInstance).count(),
                     current(window).depth());

@@ -16,69 +16,73 @@ import org.junit.jupiter.api.Test;
 class SamplingWindowTest {
 
     @Test
-    void theSizeIsEstimatedAndSaidToBeWhole() {
+    void estimateOfASmallModelReportsItAsFullyExplored() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.press(KeyCode.F8);
             assertEquals(Page.SEARCH, window.model().pageProperty().get());
-            var size = window.model().samples().size();
-            window.until("the size", () -> said(size).contains("Fully explored: 11 states"));
+            var size = window.model().analyses().estimation();
+            window.until("the size", () -> reportText(size).contains("Fully explored: 11 states"));
             assertTrue(
-                    said(size).contains("lastEpoch: from 5 to 6 multiplies the states by 1.2"),
-                    said(size));
-            assertTrue(said(size).contains("1. Lower lastEpoch from 6 to 5: 1.2"), said(size));
-            assertTrue(said(size).contains("Host.held"), said(size));
-            assertTrue(said(size).contains("./ironwright estimate lock"), said(size));
-            window.picture("70-size");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("70-size-dark", 2560, 1440);
+                    reportText(size)
+                            .contains("lastEpoch: from 5 to 6 multiplies the states by 1.2"),
+                    reportText(size));
+            assertTrue(
+                    reportText(size).contains("1. Lower lastEpoch from 6 to 5: 1.2"),
+                    reportText(size));
+            assertTrue(reportText(size).contains("Host.held"), reportText(size));
+            assertTrue(reportText(size).contains("./ironwright estimate lock"), reportText(size));
+            window.screenshot("70-size");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("70-size-dark", 2560, 1440);
         }
     }
 
     @Test
-    void anEstimateIsCancelled() {
+    void cancelledEstimateShowsItsPartialResult() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open("two-phase-commit");
-            window.set("resourceManagers", "12");
+            window.setBound("resourceManagers", "12");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             Fx.run(() -> window.tab(1));
-            window.picture("71-size-empty-dark");
+            window.screenshot("71-size-empty-dark");
             window.click("#estimate-size");
-            var size = window.model().samples().size();
-            window.await(size.doingProperty(), text -> text.contains("states"));
-            window.picture("71-size-working-dark");
+            var size = window.model().analyses().estimation();
+            window.await(size.statusProperty(), text -> text.contains("states"));
+            window.screenshot("71-size-working-dark");
             window.click("#cancel-sampling");
-            window.until("what was found by then", () -> said(size).contains("states"));
+            window.until("what was found by then", () -> reportText(size).contains("states"));
         }
     }
 
     @Test
-    void aWalkThatEndsBadlyIsShownStepByStep() {
+    void violationFoundBySimulationOpensAsATrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos:forgets-vote");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             Fx.run(() -> window.tab(2));
-            window.picture("72-walks-empty");
+            window.screenshot("72-walks-empty");
             window.clickInto("#walk-seed");
             window.type("7");
             window.click("#walk-at-random");
-            var walks = window.model().samples().walks();
+            var walks = window.model().analyses().simulation();
             window.until(
-                    "a walk that ends badly", () -> said(walks).contains("is false at the end"));
-            assertTrue(said(walks).contains("--seed 7 --walks 1000"), said(walks));
-            window.picture("73-walks");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("73-walks-dark");
+                    "a walk that ends badly",
+                    () -> reportText(walks).contains("is false at the end"));
+            assertTrue(reportText(walks).contains("--seed 7 --walks 1000"), reportText(walks));
+            window.screenshot("73-walks");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("73-walks-dark");
             window.click(".open-trace");
             assertEquals(Page.TRACE, window.model().pageProperty().get());
             assertTrue(
                     window.text(".banner-headline").startsWith("paxos:forgets-vote violates"),
                     window.text(".banner-headline"));
-            window.picture("74-walk-trace-dark");
+            window.screenshot("74-walk-trace-dark");
         }
     }
 
-    private static String said(AnalysisViewModel model) {
-        return model.toldProperty().get().stream().map(ReportLine::text).toList().toString();
+    private static String reportText(AnalysisViewModel model) {
+        return model.reportProperty().get().stream().map(ReportLine::text).toList().toString();
     }
 }

@@ -32,25 +32,25 @@ class SequenceWindowTest {
         "iron-rsl, ironrsl/gap-filled, replica2",
         "viewstamped-replication, viewstampedreplication/prepared-and-carried-over, replica2"
     })
-    void aScenarioIsShownAndExported(String model, String name, String host, @TempDir Path folder)
-            throws IOException {
+    void exportedSequenceDiagramIncludesNotesAndOmitsHiddenHosts(
+            String model, String name, String host, @TempDir Path folder) throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open(model);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
             var explore = window.model().explore();
-            window.until("the explorer", () -> explore.visits().isPresent());
+            window.until("the explorer", () -> explore.tree().isPresent());
             Fx.run(() -> explore.scenario().open(SAMPLES.resolve(name + ".scenario")));
             var path = explore.path();
             window.until("the steps", () -> path.stepsProperty().get().size() > 9);
             Fx.run(() -> path.select(7));
             window.await(path.selectedProperty(), step -> step.intValue() == 7);
-            window.picture("87-sequence-" + model);
+            window.screenshot("87-sequence-" + model);
             Fx.run(() -> assertTextFits(SequenceLayout.fitting(CondensedSequence.of(path), 400)));
 
             var page = export(window, folder.resolve("trace.html"));
             var notes =
                     Fx.call(() ->
-                            explore.visits().orElseThrow().path().stream()
+                            explore.tree().orElseThrow().path().stream()
                                     .filter(it -> !it.notes().isEmpty())
                                     .count());
             assertTrue(notes > 1);
@@ -61,8 +61,8 @@ class SequenceWindowTest {
             assertTrue(page.contains(header));
             Fx.run(() -> path.hiddenHosts().add(host));
             assertFalse(export(window, folder.resolve("trace.svg")).contains(header));
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("87-sequence-" + model + "-dark");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("87-sequence-" + model + "-dark");
         }
     }
 

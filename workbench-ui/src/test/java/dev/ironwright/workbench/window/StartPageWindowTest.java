@@ -21,7 +21,7 @@ import java.util.List;
 class StartPageWindowTest {
 
     @Test
-    void aViewChangeExampleOpensInExploreWithoutTheLibrary() {
+    void viewChangeExamplesOpenOnTheExplorePageWithTheLibraryHidden() {
         // Wide enough that the Explore page would otherwise keep the library.
         try (var window = new OpenWindow(Theme.LIGHT, 1700, 800)) {
             for (var spec : List.of("iron-rsl", "viewstamped-replication", "raft")) {
@@ -40,9 +40,9 @@ class StartPageWindowTest {
     }
 
     @Test
-    void otherExamplesOpenInTheEditor() {
+    void smallExamplesOpenInTheEditor() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {
-            window.picture("start-page-small");
+            window.screenshot("start-page-small");
             for (var spec : List.of("lock", "two-phase-commit", "paxos")) {
                 window.click("#example-" + spec);
                 var source = window.model().source();
@@ -56,10 +56,10 @@ class StartPageWindowTest {
     }
 
     @Test
-    void anExampleDoesNotDiscardEdits(@TempDir Path folder) throws IOException {
+    void openingAnExampleAsksBeforeDiscardingEdits(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("Relay.java"), Relays.text());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            window.picture("start-page-dark");
+            window.screenshot("start-page-dark");
             window.chooseFiles(file);
             window.click("#start-open");
             var source = window.model().source();

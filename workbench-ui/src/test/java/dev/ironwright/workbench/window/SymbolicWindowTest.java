@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 /// Tests symbolic search in the window.
 class SymbolicWindowTest {
     @Test
-    void aSymbolicSearchShowsItsCountAndDiagram() {
+    void symbolicSearchShowsStateCountAndDecisionDiagramSize() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos-proof");
-            var searching = window.model().form().options().searching();
-            Fx.run(() -> searching.orderProperty().set(Order.SYMBOLIC));
+            var options = window.model().form().options().searching();
+            Fx.run(() -> options.orderProperty().set(Order.SYMBOLIC));
             window.press(KeyCode.F5);
             var finished =
                     (RunState.Finished)
                             window.await(
                                     window.model().run().stateProperty(),
                                     RunState.Finished.class::isInstance);
-            window.picture("symbolic-search");
+            window.screenshot("symbolic-search");
 
             assertEquals(new Verdict.Holds(), finished.report().verdict());
             var texts =
@@ -44,7 +44,7 @@ class SymbolicWindowTest {
     }
 
     @Test
-    void aConfigurationSelectsItsSearchOnlyWhileItIsOpen() {
+    void variantSelectsSymbolicSearchOnlyWhileItIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var form = window.model().form();
             var order = form.options().searching().orderProperty();

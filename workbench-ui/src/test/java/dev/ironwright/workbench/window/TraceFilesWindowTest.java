@@ -21,7 +21,7 @@ import java.util.List;
 class TraceFilesWindowTest {
 
     @Test
-    void aTraceIsSavedAndOpenedAgain(@TempDir Path folder) throws Exception {
+    void exportedTraceReopensWithIdenticalSteps(@TempDir Path folder) throws Exception {
         var page = folder.resolve("a bug é.html");
         var stored = folder.resolve("bug.itf.json");
         var texts = List.of(folder.resolve("bug.puml"), folder.resolve("bug.mmd"));
@@ -29,13 +29,13 @@ class TraceFilesWindowTest {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.chooseFiles(page, stored);
             window.press(KeyCode.CONTROL, KeyCode.T);
             window.until("the page", () -> Files.exists(page));
             window.click("#save-the-trace-as…");
             window.until("the trace", () -> Files.exists(stored));
-            window.picture("55-trace-saved");
+            window.screenshot("55-trace-saved");
             for (var text : texts) {
                 window.chooseFiles(text);
                 window.click("#save-the-trace-as…");
@@ -47,7 +47,8 @@ class TraceFilesWindowTest {
             assertTrue(Files.readString(page).contains("lock:never-stops"));
 
             Fx.run(() -> window.model().open("paxos"));
-            window.until("paxos", () -> window.model().trace().showingProperty().get().isEmpty());
+            window.until(
+                    "paxos", () -> window.model().trace().displayedTraceProperty().get().isEmpty());
             Fx.run(() -> DroppedFile.on(window.node(".toolbar"), stored.toFile()));
             window.until(
                     "the trace",

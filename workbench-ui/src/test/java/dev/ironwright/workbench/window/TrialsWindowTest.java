@@ -28,50 +28,52 @@ import java.util.stream.Collectors;
 class TrialsWindowTest {
 
     @Test
-    void generatingAViolatedModelShowsTheViolation(@TempDir Path folder) {
+    void generatingCodeForAFailingModelShowsTheViolation(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:announces-the-next");
             window.chooseFolder(folder);
             window.press(KeyCode.SHIFT, KeyCode.F9);
-            assertTrue(told(window, window.model().samples().code()).contains("Violated: "));
-            window.picture("78-implementation-violated");
+            assertTrue(
+                    awaitReport(window, window.model().analyses().generation())
+                            .contains("Violated: "));
+            window.screenshot("78-implementation-violated");
         }
     }
 
     @Test
-    void aModelIsWrittenAsCodeAndATraceReduced(@TempDir Path folder) {
+    void codeGenerationAndTraceReductionReportSuccess(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            var samples = window.model().samples();
+            var analyses = window.model().analyses();
             window.open("lock");
             window.chooseFolder(folder);
             window.press(KeyCode.SHIFT, KeyCode.F9);
-            assertTrue(told(window, samples.code()).contains("agree with the model"));
+            assertTrue(awaitReport(window, analyses.generation()).contains("agree with the model"));
             assertTrue(Files.exists(folder.resolve("lock-generated").resolve("pom.xml")));
-            window.picture("78-implementation");
+            window.screenshot("78-implementation");
 
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             Fx.run(() -> window.tab(4));
             window.click("#reduce");
-            assertTrue(told(window, samples.steps()).contains("Reduced"));
-            window.picture("79-atomic-steps");
+            assertTrue(awaitReport(window, analyses.reduction()).contains("Reduced"));
+            window.screenshot("79-atomic-steps");
         }
     }
 
     @Test
-    void mutantsFillATableUntilTheRunIsCancelled() {
+    void cancelledMutationRunListsTheMutantsTestedSoFar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {
-            var mutants = window.model().samples().mutants();
-            var trials = window.model().samples().trials();
+            var mutants = window.model().analyses().mutation();
+            var trials = window.model().analyses().trials();
             window.open("lock");
             window.press(KeyCode.SHIFT, KeyCode.F8);
             window.await(trials.sizeProperty(), size -> size.intValue() >= 2);
             window.click("#cancel-sampling");
-            var told = told(window, mutants);
-            assertTrue(told.contains("untested because the run was interrupted"), told);
-            assertEquals("", mutants.doingProperty().get());
+            var report = awaitReport(window, mutants);
+            assertTrue(report.contains("untested because the run was interrupted"), report);
+            assertEquals("", mutants.statusProperty().get());
             var table = (TableView<?>) Fx.call(() -> window.node("#mutants"));
             assertEquals(Set.copyOf(trials), Set.copyOf(table.getItems()));
             assertTrue(table.getHeight() > 250, "the table has room for several rows");
@@ -79,9 +81,9 @@ class TrialsWindowTest {
             window.clickLine("#mutants", "killed");
             var selected = (Trial) table.getSelectionModel().getSelectedItem();
             var details = Fx.call(() -> window.node("#mutant-details"));
-            assertTrue(Nodes.say(details, "killed by"));
-            assertTrue(Nodes.say(details, String.join("\n", selected.mutant().diff())));
-            window.picture("77-mutants");
+            assertTrue(Nodes.containsText(details, "killed by"));
+            assertTrue(Nodes.containsText(details, String.join("\n", selected.mutant().diff())));
+            window.screenshot("77-mutants");
             window.click("#mutant-source");
             var editor = (CodeArea) Fx.call(() -> window.node(".source .styled-text-area"));
             assertEquals(selected.mutant().place().line(), editor.getCurrentParagraph() + 1);
@@ -89,33 +91,35 @@ class TrialsWindowTest {
             window.open("lock:never-stops");
             assertEquals(List.of(), trials);
             window.press(KeyCode.SHIFT, KeyCode.F8);
-            assertTrue(told(window, mutants).contains("requires a passing model"));
+            assertTrue(awaitReport(window, mutants).contains("requires a passing model"));
             assertFalse(Fx.call(() -> window.shows("#mutants")));
         }
     }
 
     @Test
     @Tag("long")
-    void survivorsAreListedFirst() {
+    void survivingMutantsAreListedFirst() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open("two-phase-commit");
             window.press(KeyCode.SHIFT, KeyCode.F8);
-            assertTrue(told(window, window.model().samples().mutants()).startsWith("Score: "));
+            assertTrue(
+                    awaitReport(window, window.model().analyses().mutation())
+                            .startsWith("Score: "));
             var table = (TableView<?>) Fx.call(() -> window.node("#mutants"));
             var first = (Trial) table.getItems().getFirst();
             assertEquals(
-                    window.model().samples().trials().stream()
+                    window.model().analyses().trials().stream()
                             .filter(trial -> trial.fate().label().equals("survived"))
                             .findFirst()
                             .orElseThrow(),
                     first);
             window.clickLine("#mutants", "survived");
-            window.picture("77-mutants-dark");
+            window.screenshot("77-mutants-dark");
         }
     }
 
-    private static String told(OpenWindow window, AnalysisViewModel model) {
-        List<ReportLine> lines = window.await(model.toldProperty(), told -> !told.isEmpty());
+    private static String awaitReport(OpenWindow window, AnalysisViewModel model) {
+        List<ReportLine> lines = window.await(model.reportProperty(), report -> !report.isEmpty());
         return lines.stream().map(ReportLine::text).collect(Collectors.joining("\n"));
     }
 }

@@ -27,30 +27,30 @@ class UnsavedEditsWindowTest {
     @TempDir private Path folder;
 
     @Test
-    void aCopyReplacesNothingUnasked() throws IOException {
-        var mended = folder.resolve("Peterson.java");
+    void saveCopyAsksBeforeOverwritingAFile() throws IOException {
+        var existing = folder.resolve("Peterson.java");
         var other = folder.resolve("Peterson2.java");
-        Files.writeString(mended, "// mended by hand\n");
+        Files.writeString(existing, "// mended by hand\n");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("peterson");
-            window.chooseFiles(mended, mended, other);
+            window.chooseFiles(existing, existing, other);
             window.click("#save-copy");
-            window.until("the question", () -> asks(window));
-            window.picture("50-replace");
+            window.until("the question", () -> showsDialog(window));
+            window.screenshot("50-replace");
             window.click("#answer-cancel");
-            assertEquals("// mended by hand\n", Files.readString(mended));
+            assertEquals("// mended by hand\n", Files.readString(existing));
             window.click("#save-copy");
-            window.until("the question", () -> asks(window));
+            window.until("the question", () -> showsDialog(window));
             window.click("#answer-1");
             window.until("the copy", () -> spec(window).equals(other.toString()));
-            assertEquals("// mended by hand\n", Files.readString(mended));
+            assertEquals("// mended by hand\n", Files.readString(existing));
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
         }
     }
 
     @Test
-    void aCopyOfSeveralFilesGoesIntoAFolderOfItsOwn() throws IOException {
+    void copyOfAMultiFileModelIsSavedToANewFolder() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("iron-kv");
             int count = window.model().source().filesProperty().get().size();
@@ -61,13 +61,13 @@ class UnsavedEditsWindowTest {
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
             assertEquals(count, window.model().source().filesProperty().get().size());
-            assertTrue(window.model().source().homeProperty().get().isPresent());
+            assertTrue(window.model().source().saveLocationProperty().get().isPresent());
         }
     }
 
     @Test
-    void whatWasChangedElsewhereIsReadAnewOrAskedAbout() throws IOException {
-        var file = relay();
+    void externalChangeIsReloadedUnlessItConflictsWithEdits() throws IOException {
+        var file = writeRelay();
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open(file.toString());
             Files.writeString(file, "// theirs\n" + Relays.text());
@@ -75,18 +75,18 @@ class UnsavedEditsWindowTest {
             edit(window, "mine");
             Files.writeString(file, "// again\n" + Relays.text());
             window.press(KeyCode.F5);
-            window.until("the question", () -> clashes(window));
+            window.until("the question", () -> hasConflict(window));
             assertEquals("// again\n" + Relays.text(), Files.readString(file));
             assertEquals(Page.MODEL, window.model().pageProperty().get());
             window.click("#show-difference");
-            window.picture("51-changed-elsewhere");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("52-changed-elsewhere-dark");
-            var mine = folder.resolve("Mine.java");
-            window.chooseFiles(mine);
+            window.screenshot("51-changed-elsewhere");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("52-changed-elsewhere-dark");
+            var copy = folder.resolve("Mine.java");
+            window.chooseFiles(copy);
             window.click("#save-mine-as");
             window.until("their text", () -> window.text().startsWith("// again"));
-            assertTrue(Files.readString(mine).startsWith("mine"));
+            assertTrue(Files.readString(copy).startsWith("mine"));
             window.clickInto(".source .styled-text-area");
             window.press(KeyCode.CONTROL, KeyCode.Z);
             window.until("my text again", () -> window.text().startsWith("mine"));
@@ -94,25 +94,25 @@ class UnsavedEditsWindowTest {
     }
 
     @Test
-    void eitherTextCanBeKept() throws IOException {
-        var file = relay();
+    void conflictCanBeResolvedWithTheEditorOrDiskVersion() throws IOException {
+        var file = writeRelay();
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open(file.toString());
             edit(window, "mine");
             Files.writeString(file, "// theirs\n" + Relays.text());
-            window.until("the question", () -> clashes(window));
+            window.until("the question", () -> hasConflict(window));
             window.click("#keep-mine");
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.until("the save", () -> !dirty(window));
             assertTrue(Files.readString(file).startsWith("mine"));
             edit(window, "more");
             Files.writeString(file, Relays.text());
-            window.until("the question", () -> clashes(window));
+            window.until("the question", () -> hasConflict(window));
             window.click("#take-theirs");
             window.until("their text", () -> window.text().equals(Relays.text()));
             Files.delete(file);
-            window.until("the question", () -> clashes(window));
-            window.picture("53-deleted-dark");
+            window.until("the question", () -> hasConflict(window));
+            window.screenshot("53-deleted-dark");
             window.click("#write-again");
             window.until("the save", () -> !dirty(window));
             assertEquals(Relays.text(), Files.readString(file));
@@ -120,16 +120,16 @@ class UnsavedEditsWindowTest {
     }
 
     @Test
-    void openingAnotherModelAsks() throws IOException {
-        var file = relay();
+    void openingAnotherModelAsksToSaveEdits() throws IOException {
+        var file = writeRelay();
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open(file.toString());
             edit(window, "mine");
             window.clickLine(".library-tree", "die-hard");
-            window.until("the question", () -> asks(window));
-            window.picture("54-unsaved-dark");
+            window.until("the question", () -> showsDialog(window));
+            window.screenshot("54-unsaved-dark");
             window.press(KeyCode.ESCAPE);
-            assertFalse(asks(window));
+            assertFalse(showsDialog(window));
             assertTrue(window.text().startsWith("mine"));
             assertEquals(file.toString(), spec(window));
             window.clickLine(".library-tree", "die-hard");
@@ -140,8 +140,8 @@ class UnsavedEditsWindowTest {
     }
 
     @Test
-    void closingAsks() throws IOException {
-        var file = relay();
+    void closingTheWindowAsksToSaveEdits() throws IOException {
+        var file = writeRelay();
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open(file.toString());
             edit(window, "mine");
@@ -155,14 +155,14 @@ class UnsavedEditsWindowTest {
     }
 
     @Test
-    void closingAsksWhileASearchGoesOn() {
+    void closingDuringASearchAsksForConfirmation() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("two-phase-commit");
-            window.set("resourceManagers", "9");
+            window.setBound("resourceManagers", "9");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState::running);
             window.close("stays");
-            window.picture("55-close-while-searching");
+            window.screenshot("55-close-while-searching");
             window.click("#answer-cancel");
             assertTrue(window.model().run().running().get());
             window.close("stays");
@@ -172,43 +172,43 @@ class UnsavedEditsWindowTest {
     }
 
     @Test
-    void textThatWasNotSavedSurvivesACrash() throws IOException {
-        var file = relay();
-        var kept = folder.resolve("settings").resolve("unsaved");
+    void unsavedEditsAreRecoveredAfterACrash() throws IOException {
+        var file = writeRelay();
+        var backups = folder.resolve("settings").resolve("unsaved");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings())) {
             window.open(file.toString());
             edit(window, "mine");
-            window.until("the kept text", () -> holds(kept, "mine"));
+            window.until("the kept text", () -> containsBackupWith(backups, "mine"));
         }
         // The same process would not take its own text for lost.
-        try (var files = Files.list(kept)) {
-            Files.move(files.findFirst().orElseThrow(), kept.resolve("1-1.unsaved"));
+        try (var files = Files.list(backups)) {
+            Files.move(files.findFirst().orElseThrow(), backups.resolve("1-1.unsaved"));
         }
         Files.writeString(file, "// theirs\n" + Relays.text());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800, settings())) {
-            window.until("the question", () -> asks(window));
-            window.picture("56-recover-dark");
+            window.until("the question", () -> showsDialog(window));
+            window.screenshot("56-recover-dark");
             window.click("#answer-1");
             window.until("my text", () -> window.text().startsWith("mine"));
-            window.until("the question about theirs", () -> clashes(window));
+            window.until("the question about theirs", () -> hasConflict(window));
             assertTrue(Files.readString(file).startsWith("// theirs"));
             window.click("#keep-mine");
             window.press(KeyCode.CONTROL, KeyCode.S);
             window.until("the save", () -> !dirty(window));
             assertTrue(Files.readString(file).startsWith("mine"));
-            window.until("an empty folder", () -> !holds(kept, ""));
+            window.until("an empty folder", () -> !containsBackupWith(backups, ""));
         }
     }
 
     private FileSettings settings() {
         return new FileSettings(
                 folder.resolve("settings").resolve("window.properties"),
-                complaint -> {
-                    throw new AssertionError(complaint);
+                error -> {
+                    throw new AssertionError(error);
                 });
     }
 
-    private static boolean holds(Path folder, String text) {
+    private static boolean containsBackupWith(Path folder, String text) {
         if (!Files.isDirectory(folder)) {
             return false;
         }
@@ -220,7 +220,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    private Path relay() throws IOException {
+    private Path writeRelay() throws IOException {
         return Files.writeString(folder.resolve("Relay.java"), Relays.text());
     }
 
@@ -231,12 +231,12 @@ class UnsavedEditsWindowTest {
         window.until("the typed text", () -> window.text().startsWith(text));
     }
 
-    private static boolean asks(OpenWindow window) {
+    private static boolean showsDialog(OpenWindow window) {
         return window.model().questions().questionProperty().get().isPresent();
     }
 
-    private static boolean clashes(OpenWindow window) {
-        return window.model().source().clashingProperty().get().isPresent();
+    private static boolean hasConflict(OpenWindow window) {
+        return window.model().source().conflictingFileProperty().get().isPresent();
     }
 
     private static boolean dirty(OpenWindow window) {

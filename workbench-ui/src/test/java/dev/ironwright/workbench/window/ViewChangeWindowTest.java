@@ -21,10 +21,10 @@ class ViewChangeWindowTest {
     private static final String RUN = "#run-until-quiet";
 
     @Test
-    void ironRsl() {
+    void ironRslChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var request = "#host-client0 .action-SendRequest";
-            walk(
+            clickThrough(
                     window,
                     "iron-rsl",
                     request,
@@ -43,9 +43,9 @@ class ViewChangeWindowTest {
     }
 
     @Test
-    void viewstampedReplication() {
+    void viewstampedReplicationChangesPrimaryWithinTenClicks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            walk(
+            clickThrough(
                     window,
                     "viewstamped-replication",
                     RUN,
@@ -61,9 +61,9 @@ class ViewChangeWindowTest {
     }
 
     @Test
-    void raft() {
+    void raftChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            walk(
+            clickThrough(
                     window,
                     "raft",
                     "#host-server0 .host-timeout",
@@ -81,7 +81,7 @@ class ViewChangeWindowTest {
         }
     }
 
-    private static void walk(OpenWindow window, String example, String... clicks) {
+    private static void clickThrough(OpenWindow window, String example, String... clicks) {
         assertTrue(1 + clicks.length <= 10);
         window.click("#example-" + example);
         window.until("the hosts", () -> window.shows(".host-card"));
@@ -89,10 +89,10 @@ class ViewChangeWindowTest {
         for (int i = 0; i < clicks.length; i++) {
             window.click(clicks[i]);
             settle(window);
-            window.picture("view-change-%s-%d".formatted(example, i + 2));
+            window.screenshot("view-change-%s-%d".formatted(example, i + 2));
         }
-        for (var state : current(window).way()) {
-            assertEquals(List.of(), state.standing().orElseThrow().broken());
+        for (var state : current(window).pathFromRoot()) {
+            assertEquals(List.of(), state.claimResults().orElseThrow().violations());
         }
     }
 

@@ -32,48 +32,52 @@ class WhyPanesWindowTest {
                     truncated  | alternating-bit | fair=true      | SentIsTaken | truncated by
                     vacuous    | lock | lastEpoch=1               | EpochGrows | The claim was never evaluated
                     """)
-    void aClaimThatFailsSaysWhy(
+    void eachKindOfFailedClaimShowsAnExplanation(
             String kind, String spec, String bound, String claim, String expected) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open(spec);
             if (bound != null) {
-                window.set(bound.substring(0, bound.indexOf('=')), bound.replaceFirst(".*=", ""));
+                window.setBound(
+                        bound.substring(0, bound.indexOf('=')), bound.replaceFirst(".*=", ""));
             }
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            var wanted = claim == null ? brokenOf(window) : claim;
-            window.clickLine(".claims-table", wanted);
+            var claimName = claim == null ? firstViolatedClaim(window) : claim;
+            window.clickLine(".claims-table", claimName);
             window.await(
                     window.model().claims().selectedProperty(),
-                    now -> now.filter(wanted::equals).isPresent());
+                    selected -> selected.filter(claimName::equals).isPresent());
             window.press(KeyCode.F7);
             window.await(window.model().claims().working(), working -> !working);
-            var words = expected == null ? wanted + " is false for" : expected;
-            window.until("the reason, " + words, () -> said(window).contains(words));
-            assertTrue(outcome(window, wanted) != ClaimVerdict.HOLDS);
-            window.picture("60-" + kind);
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("60-" + kind + "-dark");
-            if (said(window).contains("steps") && outcome(window, wanted).bad()) {
+            var expectedText = expected == null ? claimName + " is false for" : expected;
+            window.until(
+                    "the reason, " + expectedText,
+                    () -> explanationText(window).contains(expectedText));
+            assertTrue(outcome(window, claimName) != ClaimVerdict.HOLDS);
+            window.screenshot("60-" + kind);
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("60-" + kind + "-dark");
+            if (explanationText(window).contains("steps")
+                    && outcome(window, claimName).isFailure()) {
                 window.click(".open-trace");
                 window.await(window.model().pageProperty(), Page.TRACE::equals);
-                window.picture("61-" + kind + "-trace-dark");
+                window.screenshot("61-" + kind + "-trace-dark");
             }
         }
     }
 
     @Test
-    void theVerdictPrintsAssumptions() {
+    void verdictBannerListsTheModelsAssumptions() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("leader-lease:in-time");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             assertTrue(window.text(".banner-detail").contains("Assumed: only leases"));
-            window.picture("60-assumed");
+            window.screenshot("60-assumed");
         }
     }
 
     @Test
-    void runOptionsAreSetByHand() {
+    void typedSearchOptionsAreValidatedAndAppliedToTheRun() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("two-phase-commit");
             window.clickInto("#max-states");
@@ -81,7 +85,7 @@ class WhyPanesWindowTest {
             window.clickInto("#max-time");
             window.type("60x");
             window.until("a problem", () -> !window.model().form().problem().get().isEmpty());
-            window.picture("62-options-wrong");
+            window.screenshot("62-options-wrong");
             window.press(KeyCode.BACK_SPACE);
             window.type("s");
             for (int i = 0; i < 8 && !window.holdsFocus("#exact"); i++) {
@@ -90,17 +94,17 @@ class WhyPanesWindowTest {
             window.press(KeyCode.SPACE);
             var command = window.model().form().command().get();
             assertTrue(command.contains("--max-states 100 --max-time 60s --exact"), command);
-            window.picture("63-options");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("63-options-dark");
+            window.screenshot("63-options");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("63-options-dark");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             assertTrue(window.text(".banner-headline").contains("--max-states 100"));
-            window.picture("64-limited-dark");
+            window.screenshot("64-limited-dark");
         }
     }
 
-    private static String brokenOf(OpenWindow window) {
+    private static String firstViolatedClaim(OpenWindow window) {
         window.press(KeyCode.SHIFT, KeyCode.F7);
         window.await(window.model().claims().working(), working -> !working);
         return Fx.call(() ->
@@ -121,8 +125,8 @@ class WhyPanesWindowTest {
                         .outcome());
     }
 
-    private static String said(OpenWindow window) {
-        var lines = window.model().claims().whyProperty().get();
+    private static String explanationText(OpenWindow window) {
+        var lines = window.model().claims().explanationProperty().get();
         return lines.stream().map(ReportLine::text).toList().toString();
     }
 }

@@ -36,14 +36,14 @@ class WindowTest {
     }
 
     @Test
-    void fromABrokenPaxosToItsFailingStep() {
+    void checkingABuggyPaxosOpensTheTraceAtTheFailingStep() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            window.picture("1-empty");
+            window.screenshot("1-empty");
             window.press(KeyCode.CONTROL, KeyCode.L);
-            window.focused(".library-search .text-field");
+            window.awaitFocus(".library-search .text-field");
             window.type("forgets-vote");
             window.press(KeyCode.DOWN);
-            window.focused(".library-tree");
+            window.awaitFocus(".library-tree");
             // Other protocols may have a bug of that name, too.
             for (int i = 0; i < 20 && !selected(window).equals("paxos:forgets-vote"); i++) {
                 window.press(KeyCode.DOWN);
@@ -52,7 +52,7 @@ class WindowTest {
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
             assertEquals("paxos:forgets-vote", window.model().source().specProperty().get());
-            window.picture("2-source");
+            window.screenshot("2-source");
 
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
@@ -61,44 +61,45 @@ class WindowTest {
             var last = window.model().trace().stepsProperty().get().size() - 1;
             assertEquals(last, window.model().trace().selectedProperty().get());
             window.await(
-                    window.model().trace().code().modelProperty(), CodeSpot.Here.class::isInstance);
+                    window.model().trace().code().modelProperty(),
+                    CodeSpot.Found.class::isInstance);
             window.await(
                     window.model().trace().code().generatedProperty(),
-                    CodeSpot.Here.class::isInstance);
-            window.picture("3-violated");
+                    CodeSpot.Found.class::isInstance);
+            window.screenshot("3-violated");
             awaitGeneratedCode(window);
-            window.picture("window", 1440, 900);
+            window.screenshot("window", 1440, 900);
 
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.press(KeyCode.UP);
             window.press(KeyCode.LEFT);
             assertEquals(last - 2, window.model().trace().selectedProperty().get());
             window.press(KeyCode.HOME);
             assertEquals(0, window.model().trace().selectedProperty().get());
-            window.picture("3b-initial-state");
+            window.screenshot("3b-initial-state");
             window.press(KeyCode.END);
             assertEquals(last, window.model().trace().selectedProperty().get());
             Fx.run(() -> window.tab(1));
-            window.picture("3c-network");
+            window.screenshot("3c-network");
             Fx.run(() -> window.tab(2));
             window.await(
-                    window.model().trace().whyNot().answerProperty(),
-                    WhyNotViewModel.Answer.Known.class::isInstance);
-            window.picture("3d-why-not");
+                    window.model().trace().whyNot().statusProperty(),
+                    WhyNotViewModel.Status.Result.class::isInstance);
+            window.screenshot("3d-why-not");
             Fx.run(() -> window.tab(0));
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("4-violated-dark");
-            window.picture("5-violated-dark-large", 2560, 1440);
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("4-violated-dark");
+            window.screenshot("5-violated-dark-large", 2560, 1440);
             Fx.run(() -> window.model().pageProperty().set(Page.SEARCH));
-            window.picture("6-search-dark-large", 2560, 1440);
+            window.screenshot("6-search-dark-large", 2560, 1440);
             Fx.run(() -> window.model().pageProperty().set(Page.MODEL));
-            window.picture("7-source-dark");
+            window.screenshot("7-source-dark");
             assertTrue(window.notices().notices().isEmpty(), window.notices().notices()::toString);
         }
     }
 
     @Test
-    void aLongSearchIsPausedAndStopped() {
+    void longSearchCanBePausedAndStopped() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "two-phase-commit");
             Fx.run(() ->
@@ -114,37 +115,37 @@ class WindowTest {
                                             .isPresent());
             window.press(KeyCode.F6);
             assertTrue(window.model().run().paused().get());
-            window.picture("8-running");
+            window.screenshot("8-running");
             window.press(KeyCode.F6);
             window.press(KeyCode.ESCAPE);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.HoldsWithin.class, verdict(window));
-            window.picture("9-stopped");
+            window.screenshot("9-stopped");
         }
     }
 
     @Test
-    void whatHoldsIsSaidInWords() {
+    void passingModelHoldsAndDeselectingAClaimUpdatesTheCommand() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "lock");
             window.click("#run");
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             assertInstanceOf(Verdict.Holds.class, verdict(window));
-            window.picture("12-holds");
+            window.screenshot("12-holds");
             Fx.run(() -> window.model().pageProperty().set(Page.TRACE));
-            window.picture("13-goal");
+            window.screenshot("13-goal");
             Fx.run(() -> window.model().pageProperty().set(Page.MODEL));
-            window.picture("14-lock");
+            window.screenshot("14-lock");
             window.click("#fold-claims");
             window.click("#claim-EpochGrows");
             assertTrue(
                     window.model().form().command().get().contains("--property MutualExclusion"));
-            window.picture("14b-claims");
+            window.screenshot("14b-claims");
         }
     }
 
     @Test
-    void aModelIsEditedSavedMendedAndRunByKeys(@TempDir Path folder) throws IOException {
+    void keyboardShortcutsEditSaveUndoAndRunAModel(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Relay.java");
         Files.writeString(file, Relays.text());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -157,7 +158,7 @@ class WindowTest {
             window.await(
                     window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
             assertTrue(Files.readString(file).startsWith("oops"));
-            window.picture("16-broken-by-an-edit");
+            window.screenshot("16-broken-by-an-edit");
             // Letters that were typed slowly are undone one by one.
             for (int i = 0; i < "oops".length() && !unedited(window); i++) {
                 window.press(KeyCode.CONTROL, KeyCode.Z);
@@ -169,48 +170,48 @@ class WindowTest {
             assertInstanceOf(Verdict.Deadlock.class, verdict(window));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             window.press(KeyCode.CONTROL, KeyCode.F);
-            window.focused(".find-bar .text-field");
+            window.awaitFocus(".find-bar .text-field");
             window.type("token");
             window.press(KeyCode.ENTER);
-            window.picture("17-find");
+            window.screenshot("17-find");
         }
     }
 
     @Test
-    void whatListensIsKeptFromTheGarbageCollector() {
+    void bannerAndNoticesStillUpdateAfterGarbageCollection() {
         try (var window = new OpenWindow(Theme.LIGHT, 1000, 800)) {
             open(window, "lock");
             System.gc();
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             System.gc();
-            Fx.run(() -> window.notices().fault(new IllegalStateException("out of paper")));
+            Fx.run(() -> window.notices().reportError(new IllegalStateException("out of paper")));
             window.until("the notice", () -> window.shows(".notice-fault"));
             var holds =
                     "lock · Holds: all 11 states within the bounds satisfy 8 claims,"
                             + " and 2 goals are met.";
             assertEquals(holds, window.text(".banner-headline"));
             assertEquals("out of paper", window.text(".notice-fault > .label"));
-            Fx.run(() -> window.model().run().outdate());
+            Fx.run(() -> window.model().run().markOutdated());
             assertEquals("Before your last changes: " + holds, window.text(".banner-headline"));
-            window.picture("18-notice");
+            window.screenshot("18-notice");
         }
     }
 
     @Test
-    void sharedVariablesAreALane() {
+    void sharedVariablesGetALaneInTheSequenceDiagram() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "philosophers");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
             var lanes = window.model().trace().sequenceProperty().get().lanes();
             assertTrue(lanes.stream().anyMatch(it -> it.name().equals("shared")), lanes::toString);
-            window.picture("15-shared");
+            window.screenshot("15-shared");
         }
     }
 
     @Test
-    void errorsAreShownInPlace(@TempDir Path folder) throws IOException {
+    void compileErrorsAreListedWithTheirLocation(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Broken.java");
         Files.writeString(
                 file,
@@ -241,18 +242,18 @@ class WindowTest {
                     window.model().source().stateProperty(), ModelState.Broken.class::isInstance);
             window.until("the list of problems", () -> window.shows(".problem-place"));
             assertTrue(window.text(".problem-place").startsWith("Broken.java:"));
-            window.picture("10-errors");
-            Fx.run(() -> window.appearance().toggle());
-            window.picture("11-errors-dark");
+            window.screenshot("10-errors");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("11-errors-dark");
         }
     }
 
     /// What is selected in the library.
     private static String selected(OpenWindow window) {
         return Fx.call(() -> {
-            var at = ((TreeView<?>) window.node(".library-tree")).getSelectionModel();
-            return at.getSelectedItem() != null
-                            && at.getSelectedItem().getValue() instanceof Item item
+            var selection = ((TreeView<?>) window.node(".library-tree")).getSelectionModel();
+            return selection.getSelectedItem() != null
+                            && selection.getSelectedItem().getValue() instanceof Item item
                     ? item.spec()
                     : "";
         });

@@ -21,18 +21,18 @@ import java.util.stream.Stream;
 class ZoomWindowTest {
 
     @Test
-    void everythingIsLargerAndTheDiagramAlone() {
+    void zoomScalesTheWindowAndPresentationModeHidesTheToolbar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
-            window.focused(".trace");
+            window.awaitFocus(".trace");
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             window.press(KeyCode.CONTROL, KeyCode.PLUS);
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             assertEquals(1.75, scale(window), 0.06);
-            window.picture("56-larger");
+            window.screenshot("56-larger");
             window.contextMenu(".steps", "#trace-menu");
             assertEquals(16, menuFont(), 0.5, "as large as the window has room for");
             Fx.run(ZoomWindowTest::closeMenus);
@@ -41,12 +41,12 @@ class ZoomWindowTest {
 
             window.press(KeyCode.SHIFT, KeyCode.F11);
             window.until("the diagram alone", () -> !window.shows(".toolbar"));
-            window.focused(".hosts");
+            window.awaitFocus(".hosts");
             window.press(KeyCode.UP);
             window.until(
                     "the step",
                     () -> window.model().explore().path().stepsProperty().get().size() == 3);
-            window.picture("57-presenting");
+            window.screenshot("57-presenting");
             window.press(KeyCode.SHIFT, KeyCode.F11);
             window.until("everything", () -> window.shows(".toolbar"));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
@@ -59,7 +59,7 @@ class ZoomWindowTest {
             assertTrue(scale(window) > 1);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT0);
             window.click("#save-the-trace-as…");
-            window.picture("58-usual-size");
+            window.screenshot("58-usual-size");
         }
     }
 

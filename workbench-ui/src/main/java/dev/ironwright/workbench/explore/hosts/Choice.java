@@ -11,14 +11,14 @@ public sealed interface Choice {
     /// The heading above the actions of a host, the shared variables or the network.
     ///
     /// @param role the index of the host's role, which selects its colour, or -1
-    record Head(String name, int role, int enabled) implements Choice {}
+    record Header(String name, int role, int enabled) implements Choice {}
 
     /// An enabled step that the user can take.
     ///
     /// @param title the action and its arguments
     /// @param detail the messages received and sent
     /// @param effect a one-line summary of the state change
-    /// @param twin whether another step differs from this one only in its effect
+    /// @param ambiguous whether another step differs from this one only in its effect
 
     record Step(
             String host,
@@ -26,8 +26,8 @@ public sealed interface Choice {
             String title,
             String detail,
             String effect,
-            boolean twin,
-            Mark mark)
+            boolean ambiguous,
+            Marker marker)
             implements Choice {
         public Trace.Transition transition() {
             return offer.transition();
@@ -35,7 +35,7 @@ public sealed interface Choice {
     }
 
     /// What sets a step apart from the others in its state.
-    enum Mark {
+    enum Marker {
         NONE,
         VISITED,
         LEAVES_BOUNDS
@@ -44,7 +44,8 @@ public sealed interface Choice {
     /// A disabled action and the reason that it is disabled.
     ///
     /// @param packets a description of the packets that it rejects, or empty
-    record Refused(String host, String title, String packets, String reason) implements Choice {}
+    record DisabledAction(String host, String title, String packets, String reason)
+            implements Choice {}
 
     /// True when it has this word, which is in small letters.
     default boolean matches(String word) {
@@ -53,9 +54,9 @@ public sealed interface Choice {
 
     private String text() {
         return switch (this) {
-            case Head(var name, var _, var _) -> name;
+            case Header(var name, var _, var _) -> name;
             case Step step -> String.join(" ", step.host, step.title, step.detail, step.effect);
-            case Refused(var host, var title, var packets, var reason) ->
+            case DisabledAction(var host, var title, var packets, var reason) ->
                     String.join(" ", host, title, packets, reason);
         };
     }

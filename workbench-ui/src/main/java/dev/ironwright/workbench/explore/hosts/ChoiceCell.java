@@ -25,42 +25,46 @@ import java.util.stream.Stream;
 final class ChoiceCell extends ListCell<Choice> {
 
     /// The name of an action up to this length is never cut.
-    private static final int SHORT = 28;
+    private static final int MAX_UNTRUNCATED_LENGTH = 28;
 
     /// The padding of a cell and the width of the scroll bar.
     private static final int REASON_MARGIN = 44;
 
-    private static final PseudoClass HEAD = PseudoClass.getPseudoClass("head");
-    private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
+    private static final PseudoClass HEADER = PseudoClass.getPseudoClass("head");
+    private static final PseudoClass DISABLED = PseudoClass.getPseudoClass("refused");
 
     ChoiceCell(ChoicesViewModel model) {
         setPrefWidth(0);
         // While the answer for another state is awaited, nothing here can be done.
-        model.knowingProperty()
-                .subscribe(now -> setOpacity(now == ChoicesViewModel.Knowing.WAITING ? 0.85 : 1));
+        model.statusProperty()
+                .subscribe(status ->
+                        setOpacity(status == ChoicesViewModel.LoadStatus.WAITING ? 0.85 : 1));
     }
 
     @Override
     protected void updateItem(@Nullable Choice choice, boolean empty) {
         super.updateItem(choice, empty);
         setText(null);
-        var shown = empty ? null : choice;
-        setGraphic(shown == null ? null : graphic(shown));
-        setTooltip(shown == null || tip(shown).isEmpty() ? null : Buttons.tooltip(tip(shown)));
-        pseudoClassStateChanged(HEAD, shown instanceof Choice.Head);
-        pseudoClassStateChanged(REFUSED, shown instanceof Choice.Refused);
+        var item = empty ? null : choice;
+        setGraphic(item == null ? null : graphic(item));
+        setTooltip(
+                item == null || tooltipText(item).isEmpty()
+                        ? null
+                        : Buttons.tooltip(tooltipText(item)));
+        pseudoClassStateChanged(HEADER, item instanceof Choice.Header);
+        pseudoClassStateChanged(DISABLED, item instanceof Choice.DisabledAction);
     }
 
     private Node graphic(Choice choice) {
         return switch (choice) {
-            case Choice.Head(var name, var role, var enabled) -> head(name, role, enabled);
-            case Choice.Step step -> step(step);
-            case Choice.Refused(var _, var title, var packets, var reason) ->
-                    new VBox(refused(title, packets), reason(reason));
+            case Choice.Header(var name, var role, var enabled) -> header(name, role, enabled);
+            case Choice.Step step -> stepRow(step);
+            case Choice.DisabledAction(var _, var title, var packets, var reason) ->
+                    new VBox(disabledRow(title, packets), reasonText(reason));
         };
     }
 
-    private static Node head(String name, int role, int enabled) {
+    private static Node header(String name, int role, int enabled) {
         var label = label(name, "step-host");
         if (role >= 0) {
             label.getStyleClass().add("lane-" + Math.floorMod(role, 6));
@@ -71,27 +75,27 @@ final class ChoiceCell extends ListCell<Choice> {
         return line;
     }
 
-    private static Node step(Choice.Step step) {
+    private static Node stepRow(Choice.Step step) {
         var texts = new VBox(1, label(step.title(), "step-title"));
         step.detail().lines().forEach(line -> texts.getChildren().add(label(line, "step-detail")));
-        if (step.twin() || step.detail().isEmpty()) {
+        if (step.ambiguous() || step.detail().isEmpty()) {
             texts.getChildren().add(label(step.effect(), "step-effect"));
         }
-        if (step.mark() == Choice.Mark.LEAVES_BOUNDS) {
+        if (step.marker() == Choice.Marker.LEAVES_BOUNDS) {
             texts.getChildren().add(label("leaves the checked bounds", "step-beyond"));
         }
         texts.setMinWidth(0);
         HBox.setHgrow(texts, Priority.ALWAYS);
         var line = new HBox(6, texts);
-        if (step.mark() == Choice.Mark.VISITED) {
-            var sign = new HBox(Icons.of(Feather.CHECK, "visited-sign"));
-            sign.setMinWidth(USE_PREF_SIZE);
-            line.getChildren().add(sign);
+        if (step.marker() == Choice.Marker.VISITED) {
+            var visitedIcon = new HBox(Icons.of(Feather.CHECK, "visited-sign"));
+            visitedIcon.setMinWidth(USE_PREF_SIZE);
+            line.getChildren().add(visitedIcon);
         }
         return line;
     }
 
-    private Text reason(String reason) {
+    private Text reasonText(String reason) {
         var text = new Text(reason);
         text.getStyleClass().add("step-reason");
         text.wrappingWidthProperty()
@@ -102,9 +106,9 @@ final class ChoiceCell extends ListCell<Choice> {
         return text;
     }
 
-    private static Node refused(String title, String packets) {
+    private static Node disabledRow(String title, String packets) {
         var name = label(title, "step-title");
-        name.setMinWidth(title.length() < SHORT ? USE_PREF_SIZE : 0);
+        name.setMinWidth(title.length() < MAX_UNTRUNCATED_LENGTH ? USE_PREF_SIZE : 0);
         var line = new HBox(8, name);
         if (!packets.isEmpty()) {
             line.getChildren().add(label(packets, "step-detail"));
@@ -114,18 +118,20 @@ final class ChoiceCell extends ListCell<Choice> {
         return line;
     }
 
-    private static String tip(Choice choice) {
+    private static String tooltipText(Choice choice) {
         return switch (choice) {
-            case Choice.Head _ -> "";
+            case Choice.Header _ -> "";
             case Choice.Step step ->
                     Stream.of(
                                     step.title(),
                                     step.detail(),
                                     step.effect(),
-                                    step.mark() == Choice.Mark.VISITED ? "Already explored." : "")
+                                    step.marker() == Choice.Marker.VISITED
+                                            ? "Already explored."
+                                            : "")
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("\n"));
-            case Choice.Refused(var _, var title, var packets, var reason) ->
+            case Choice.DisabledAction(var _, var title, var packets, var reason) ->
                     Stream.of(title + " is disabled: " + reason, packets)
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("\n"));

@@ -27,65 +27,66 @@ final class Choices {
 
     private static final String SHARED = HostScene.SHARED;
     private static final String NETWORK = "network";
-    private static final int LONG = 160;
+    private static final int MAX_EFFECT_LENGTH = 160;
 
     private final Calls calls;
-    private final ExplorationNode visit;
+    private final ExplorationNode node;
     private final GlobalState state;
 
-    private Choices(Instance instance, ExplorationNode visit) {
+    private Choices(Instance instance, ExplorationNode node) {
         calls = Calls.of(instance);
-        this.visit = visit;
-        state = visit.state();
+        this.node = node;
+        state = node.state();
     }
 
     /// Returns the enabled steps and disabled actions of a state, without headings.
-    static List<Choice> of(ExplorationNode visit, Situation situation, List<Disabled> disabled) {
-        var choices = new Choices(situation.instance(), visit);
+    static List<Choice> of(ExplorationNode node, Situation situation, List<Disabled> disabled) {
+        var choices = new Choices(situation.instance(), node);
         var lines = new ArrayList<Choice>(choices.steps(situation.offers()));
-        lines.addAll(choices.refused(disabled));
+        lines.addAll(choices.disabledRows(disabled));
         return lines;
     }
 
     /// The lines that have all of the words, each host's below a head: first all that can happen, then what
     /// cannot.
-    static List<Choice> arranged(
-            GlobalState state, List<Choice> lines, String filter, boolean refusedToo) {
+    static List<Choice> filterAndGroup(
+            GlobalState state, List<Choice> lines, String filter, boolean includeDisabled) {
         var words = filter.toLowerCase(java.util.Locale.ROOT).strip().split("\\s+");
-        var kept =
+        var groups =
                 lines.stream()
                         .filter(line -> Stream.of(words).allMatch(line::matches))
                         .collect(Collectors.partitioningBy(Choice.Step.class::isInstance));
-        var arranged = new ArrayList<>(byHost(state, kept.getOrDefault(true, List.of())));
-        if (refusedToo) {
-            arranged.addAll(byHost(state, kept.getOrDefault(false, List.of())));
+        var rows = new ArrayList<>(groupByHost(state, groups.getOrDefault(true, List.of())));
+        if (includeDisabled) {
+            rows.addAll(groupByHost(state, groups.getOrDefault(false, List.of())));
         }
-        return arranged;
+        return rows;
     }
 
-    private static List<Choice> byHost(GlobalState state, List<Choice> lines) {
-        var kept = lines.stream().collect(Collectors.groupingBy(Choices::host));
-        var arranged = new ArrayList<Choice>();
-        groups(state)
+    private static List<Choice> groupByHost(GlobalState state, List<Choice> lines) {
+        var groups = lines.stream().collect(Collectors.groupingBy(Choices::host));
+        var rows = new ArrayList<Choice>();
+        roleIndexByGroup(state)
                 .forEach((name, role) -> {
-                    var group = kept.getOrDefault(name, List.of());
+                    var group = groups.getOrDefault(name, List.of());
                     if (!group.isEmpty()) {
-                        arranged.add(head(name, role, group));
-                        arranged.addAll(group);
+                        rows.add(header(name, role, group));
+                        rows.addAll(group);
                     }
                 });
-        return arranged;
+        return rows;
     }
 
-    private static Choice head(String name, int role, List<Choice> group) {
+    private static Choice header(String name, int role, List<Choice> group) {
         var steps = group.stream().filter(Choice.Step.class::isInstance).count();
-        return new Choice.Head(name, role, (int) steps);
+        return new Choice.Header(name, role, (int) steps);
     }
 
-    private static Map<String, Integer> groups(GlobalState state) {
-        var roles = state.hosts().stream().map(at -> at.id().role()).distinct().toList();
+    private static Map<String, Integer> roleIndexByGroup(GlobalState state) {
+        var roles = state.hosts().stream().map(host -> host.id().role()).distinct().toList();
         var groups = new LinkedHashMap<String, Integer>();
-        state.hosts().forEach(at -> groups.put(at.id().toString(), roles.indexOf(at.id().role())));
+        state.hosts()
+                .forEach(host -> groups.put(host.id().toString(), roles.indexOf(host.id().role())));
         groups.put(SHARED, roles.size());
         groups.put(NETWORK, -1);
         return groups;
@@ -93,26 +94,30 @@ final class Choices {
 
     private static String host(Choice choice) {
         return switch (choice) {
-            case Choice.Head head -> head.name();
+            case Choice.Header header -> header.name();
             case Choice.Step step -> step.host();
-            case Choice.Refused refused -> refused.host();
+            case Choice.DisabledAction disabled -> disabled.host();
         };
     }
 
     private List<Choice.Step> steps(List<Offer> offers) {
         var lines = offers.stream().map(this::step).toList();
-        var alike =
-                lines.stream().collect(Collectors.groupingBy(Choices::look, Collectors.counting()));
+        var countsByKey =
+                lines.stream()
+                        .collect(Collectors.groupingBy(Choices::displayKey, Collectors.counting()));
         return lines.stream()
-                .map(line -> alike.getOrDefault(look(line), 0L) > 1 ? asTwin(line) : line)
+                .map(line ->
+                        countsByKey.getOrDefault(displayKey(line), 0L) > 1
+                                ? markAmbiguous(line)
+                                : line)
                 .toList();
     }
 
-    private static List<String> look(Choice.Step line) {
+    private static List<String> displayKey(Choice.Step line) {
         return List.of(line.host(), line.title(), line.detail());
     }
 
-    private static Choice.Step asTwin(Choice.Step line) {
+    private static Choice.Step markAmbiguous(Choice.Step line) {
         return new Choice.Step(
                 line.host(),
                 line.offer(),
@@ -120,43 +125,44 @@ final class Choices {
                 line.detail(),
                 line.effect(),
                 true,
-                line.mark());
+                line.marker());
     }
 
     private Choice.Step step(Offer offer) {
         return switch (offer.transition().step()) {
             case Step.Taken(var host, var action, var received, var sent) ->
-                    line(
+                    stepRow(
                             host.toString(),
                             calls.text(action),
                             StepRow.detail(received, sent),
                             offer);
-            case Step.Shared(var action) -> line(SHARED, calls.text(action), "", offer);
+            case Step.Shared(var action) -> stepRow(SHARED, calls.text(action), "", offer);
             case Step.Drop(var packet, var _) ->
-                    line(NETWORK, "Lose a packet", StepRow.lost(packet), offer);
+                    stepRow(NETWORK, "Lose a packet", StepRow.describeLost(packet), offer);
             case Step.Duplicate(var packet, var _) ->
-                    line(NETWORK, "Duplicate a packet", StepRow.lost(packet), offer);
+                    stepRow(NETWORK, "Duplicate a packet", StepRow.describeLost(packet), offer);
             case Step.Environmental environmental ->
-                    line(NETWORK, environmental.words(), "", offer);
+                    stepRow(NETWORK, environmental.words(), "", offer);
         };
     }
 
-    private Choice.Step line(String host, String title, String detail, Offer offer) {
+    private Choice.Step stepRow(String host, String title, String detail, Offer offer) {
         boolean visited =
-                visit.children().stream()
+                node.children().stream()
                         .anyMatch(each ->
                                 each.transition().filter(offer.transition()::equals).isPresent());
         var mark =
                 visited
-                        ? Choice.Mark.VISITED
-                        : offer.beyond() && !visit.beyond()
-                                ? Choice.Mark.LEAVES_BOUNDS
-                                : Choice.Mark.NONE;
-        return new Choice.Step(host, offer, title, detail, effect(offer.transition()), false, mark);
+                        ? Choice.Marker.VISITED
+                        : offer.outOfBounds() && !node.outOfBounds()
+                                ? Choice.Marker.LEAVES_BOUNDS
+                                : Choice.Marker.NONE;
+        return new Choice.Step(
+                host, offer, title, detail, describeEffect(offer.transition()), false, mark);
     }
 
     /// What the step changes, but for the network, as far as it fits on a line or two.
-    private String effect(Trace.Transition transition) {
+    private String describeEffect(Trace.Transition transition) {
         if (transition.after().equals(state)) {
             return "changes nothing";
         }
@@ -166,12 +172,14 @@ final class Choices {
                         .flatMap(card -> card.fields().stream())
                         .filter(field -> field.kind() != Field.Kind.SAME)
                         .filter(field -> !field.value().isEmpty())
-                        .map(Choices::change)
+                        .map(Choices::describeChange)
                         .collect(Collectors.joining(", "));
-        return text.length() <= LONG ? text : text.substring(0, LONG) + "…";
+        return text.length() <= MAX_EFFECT_LENGTH
+                ? text
+                : text.substring(0, MAX_EFFECT_LENGTH) + "…";
     }
 
-    private static String change(Field field) {
+    private static String describeChange(Field field) {
         var name = field.name().isEmpty() ? "" : field.name() + " ";
         return switch (field.kind()) {
             case ADDED -> "+" + name + field.value();
@@ -181,8 +189,8 @@ final class Choices {
     }
 
     /// Returns one line for all packets and arguments for which an action is disabled for one reason.
-    private List<Choice.Refused> refused(List<Disabled> disabled) {
-        var alike =
+    private List<Choice.DisabledAction> disabledRows(List<Disabled> disabled) {
+        var groups =
                 disabled.stream()
                         .collect(
                                 Collectors.groupingBy(
@@ -195,25 +203,25 @@ final class Choices {
                                                         each.reason()),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
-        return alike.entrySet().stream()
+        return groups.entrySet().stream()
                 .map(entry ->
-                        new Choice.Refused(
+                        new Choice.DisabledAction(
                                 entry.getKey().get(0),
                                 title(entry.getValue()),
-                                packets(entry.getValue()),
+                                describePackets(entry.getValue()),
                                 entry.getKey().get(2)))
                 .toList();
     }
 
-    private String title(List<Disabled> alike) {
-        var action = alike.getFirst().action();
-        return alike.stream().allMatch(it -> it.action().equals(action))
+    private String title(List<Disabled> group) {
+        var action = group.getFirst().action();
+        return group.stream().allMatch(it -> it.action().equals(action))
                 ? calls.text(action)
                 : action.getClass().getSimpleName() + "(…)";
     }
 
-    private static String packets(List<Disabled> alike) {
-        var packets = alike.stream().flatMap(each -> each.packet().stream()).distinct().toList();
+    private static String describePackets(List<Disabled> group) {
+        var packets = group.stream().flatMap(each -> each.packet().stream()).distinct().toList();
         if (packets.isEmpty()) {
             return "";
         }

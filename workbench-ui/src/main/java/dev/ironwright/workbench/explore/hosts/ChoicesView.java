@@ -3,7 +3,7 @@ package dev.ironwright.workbench.explore.hosts;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.Knowing;
+import dev.ironwright.workbench.explore.hosts.ChoicesViewModel.LoadStatus;
 
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -40,11 +40,11 @@ public final class ChoicesView extends VBox {
                 takeSelected();
             }
         });
-        list.addEventHandler(KeyEvent.KEY_PRESSED, this::press);
+        list.addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
         VBox.setVgrow(list, Priority.ALWAYS);
-        getChildren().addAll(head(), search(), list);
+        getChildren().addAll(header(), filterBar(), list);
         model.lines().subscribe(this::show);
-        model.knowingProperty().subscribe(now -> list.setPlaceholder(placeholder(now)));
+        model.statusProperty().subscribe(status -> list.setPlaceholder(placeholder(status)));
     }
 
     /// Takes the focus, so that the arrow keys choose at once.
@@ -52,24 +52,26 @@ public final class ChoicesView extends VBox {
         list.requestFocus();
     }
 
-    private HBox head() {
+    private HBox header() {
         var count = new Label();
         count.getStyleClass().add("badge-quiet");
-        model.lines().subscribe(_ -> count.setText("%d enabled".formatted(model.enabled())));
+        model.lines().subscribe(_ -> count.setText("%d enabled".formatted(model.countEnabled())));
         var disabled = new CheckBox("Disabled");
         disabled.setId("disabled-too");
         disabled.setTooltip(Buttons.tooltip("Also list disabled actions and their reasons"));
-        disabled.selectedProperty().bindBidirectional(model.disabledTooProperty());
+        disabled.selectedProperty().bindBidirectional(model.showDisabledProperty());
         disabled.setMinWidth(USE_PREF_SIZE);
-        var any = Buttons.icon(Feather.SHUFFLE, "A random step (Ctrl+R)", model::takeAny);
-        any.setId("random-step");
-        var head = new HBox(Panes.heading("Actions"), count, Panes.spacer(), any, disabled);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        return head;
+        var randomButton =
+                Buttons.icon(Feather.SHUFFLE, "A random step (Ctrl+R)", model::takeRandomStep);
+        randomButton.setId("random-step");
+        var header =
+                new HBox(Panes.heading("Actions"), count, Panes.spacer(), randomButton, disabled);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        return header;
     }
 
-    private HBox search() {
+    private HBox filterBar() {
         var filter = new TextField();
         filter.setId("choice-filter");
         filter.setPromptText("Filter: action, host, packet…");
@@ -88,7 +90,7 @@ public final class ChoicesView extends VBox {
         }
     }
 
-    private void press(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
             takeSelected();
             event.consume();
@@ -102,8 +104,8 @@ public final class ChoicesView extends VBox {
         }
     }
 
-    private static Node placeholder(Knowing knowing) {
-        return switch (knowing) {
+    private static Node placeholder(LoadStatus status) {
+        return switch (status) {
             case NOTHING, WAITING -> new Label("Evaluating actions…");
             case ENABLED, ALL ->
                     new EmptyPane(

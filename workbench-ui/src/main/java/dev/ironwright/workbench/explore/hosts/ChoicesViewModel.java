@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class ChoicesViewModel {
 
     /// The loading status of the action list.
-    public enum Knowing {
+    public enum LoadStatus {
         NOTHING,
         /// The list still shows the previous state's actions.
         WAITING,
@@ -35,75 +35,75 @@ public final class ChoicesViewModel {
         FAILED
     }
 
-    private final Consumer<Choice.Step> take;
+    private final Consumer<Choice.Step> onStep;
     private final StringProperty filter = new SimpleStringProperty("");
-    private final BooleanProperty disabledToo = new SimpleBooleanProperty(true);
-    private final ReadOnlyObjectWrapper<Optional<StepList>> shown =
+    private final BooleanProperty showDisabled = new SimpleBooleanProperty(true);
+    private final ReadOnlyObjectWrapper<Optional<StepList>> stepList =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Knowing> knowing =
-            new ReadOnlyObjectWrapper<>(Knowing.NOTHING);
+    private final ReadOnlyObjectWrapper<LoadStatus> status =
+            new ReadOnlyObjectWrapper<>(LoadStatus.NOTHING);
     private final ObjectBinding<List<Choice>> lines =
-            Bindings.createObjectBinding(this::arranged, shown, filter, disabledToo);
+            Bindings.createObjectBinding(this::filteredRows, stepList, filter, showDisabled);
     private final ObjectBinding<List<InFlight>> packets =
             Bindings.createObjectBinding(
-                    () -> shown.get().map(StepList::packets).orElse(List.of()), shown);
-    private final ObjectBinding<List<InFlight>> usefulPackets;
-    private final BooleanProperty idlePackets = new SimpleBooleanProperty();
+                    () -> stepList.get().map(StepList::packets).orElse(List.of()), stepList);
+    private final ObjectBinding<List<InFlight>> visiblePackets;
+    private final BooleanProperty showUndeliverable = new SimpleBooleanProperty();
     private final SplittableRandom random = new SplittableRandom();
     private final ReadOnlyObjectWrapper<Optional<HostScene>> scene =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    public ChoicesViewModel(Consumer<Choice.Step> take) {
-        this.take = take;
-        usefulPackets =
+    public ChoicesViewModel(Consumer<Choice.Step> onStep) {
+        this.onStep = onStep;
+        visiblePackets =
                 Bindings.createObjectBinding(
                         () ->
                                 packets.get().stream()
-                                        .filter(it -> idlePackets.get() || !it.idle())
+                                        .filter(it ->
+                                                showUndeliverable.get() || !it.isUndeliverable())
                                         .toList(),
                         packets,
-                        idlePackets);
+                        showUndeliverable);
     }
 
     /// Loads the enabled steps, then the disabled ones, which can be far more numerous.
     public void load(
             BackgroundJob<?> job,
-            ExplorationSession now,
+            ExplorationSession session,
             boolean confined,
-            Consumer<Throwable> fail) {
+            Consumer<Throwable> onFailure) {
         record Loaded(StepList steps, HostScene scene) {}
-        var visit = now.visits().current();
-        var interventions = visit.interventions();
+        var node = session.tree().current();
+        var interventions = node.interventions();
         // The old list stays visible, but cannot be used, to avoid flicker.
-        knowing.set(Knowing.WAITING);
+        status.set(LoadStatus.WAITING);
         job.add(
                 () -> {
                     var position =
                             Position.at(
-                                    visit.trace(),
-                                    now.subject().instance(),
-                                    visit.beyond(),
+                                    node.trace(),
+                                    session.subject().instance(),
+                                    node.outOfBounds(),
                                     confined,
                                     interventions);
-                    var situation = new Situation(now.model(), position);
-                    return new Loaded(
-                            StepList.of(visit, situation, false), HostScene.of(situation));
+                    var situation = new Situation(session.model(), position);
+                    return new Loaded(StepList.of(node, situation, false), HostScene.of(situation));
                 },
                 loaded -> {
-                    shown.set(Optional.of(loaded.steps));
+                    stepList.set(Optional.of(loaded.steps));
                     scene.set(Optional.of(loaded.scene));
                     job.add(
-                            () -> StepList.of(visit, loaded.steps.situation(), true),
-                            this::complete,
-                            fail);
-                    knowing.set(Knowing.ENABLED);
+                            () -> StepList.of(node, loaded.steps.situation(), true),
+                            this::showAllActions,
+                            onFailure);
+                    status.set(LoadStatus.ENABLED);
                 },
-                fail);
+                onFailure);
     }
 
-    private void complete(StepList steps) {
-        shown.set(Optional.of(steps));
-        knowing.set(Knowing.ALL);
+    private void showAllActions(StepList steps) {
+        stepList.set(Optional.of(steps));
+        status.set(LoadStatus.ALL);
     }
 
     /// The contents of the host view.
@@ -112,27 +112,29 @@ public final class ChoicesViewModel {
     }
 
     /// Returns all lines, regardless of the filter.
-    List<Choice> all() {
-        return shown.get().map(StepList::choices).orElse(List.of());
+    List<Choice> unfilteredRows() {
+        return stepList.get().map(StepList::choices).orElse(List.of());
     }
 
     /// Returns the steps of the current state, once they are loaded.
     public Optional<Situation> situation() {
-        return shown.get().filter(_ -> knowing.get() != Knowing.WAITING).map(StepList::situation);
+        return stepList.get()
+                .filter(_ -> status.get() != LoadStatus.WAITING)
+                .map(StepList::situation);
     }
 
     /// True to show packets with which nothing can be done here, too.
-    public BooleanProperty idlePacketsProperty() {
-        return idlePackets;
+    public BooleanProperty showUndeliverableProperty() {
+        return showUndeliverable;
     }
 
-    public ObjectBinding<List<InFlight>> usefulPackets() {
-        return usefulPackets;
+    public ObjectBinding<List<InFlight>> visiblePackets() {
+        return visiblePackets;
     }
 
     /// How many packets there are with which nothing can be done here.
-    public long countIdle() {
-        return packets.get().stream().filter(InFlight::idle).count();
+    public long countUndeliverable() {
+        return packets.get().stream().filter(InFlight::isUndeliverable).count();
     }
 
     /// Words that every shown line has.
@@ -141,8 +143,8 @@ public final class ChoicesViewModel {
     }
 
     /// True to show what cannot happen, too.
-    public BooleanProperty disabledTooProperty() {
-        return disabledToo;
+    public BooleanProperty showDisabledProperty() {
+        return showDisabled;
     }
 
     /// The lines that the filter lets through, each host's below a head.
@@ -154,65 +156,65 @@ public final class ChoicesViewModel {
         return packets;
     }
 
-    public ReadOnlyObjectProperty<Knowing> knowingProperty() {
-        return knowing.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<LoadStatus> statusProperty() {
+        return status.getReadOnlyProperty();
     }
 
     /// How many lines can be taken, of those that the filter lets through.
-    public long enabled() {
+    public long countEnabled() {
         return lines.get().stream().filter(Choice.Step.class::isInstance).count();
     }
 
     /// Takes the step of a line, when it is one.
     public void take(Choice choice) {
         if (choice instanceof Choice.Step step) {
-            take.accept(step);
+            onStep.accept(step);
         }
     }
 
     /// Takes any of the steps that the filter lets through; one that changes nothing only when all do.
-    public void takeAny() {
+    public void takeRandomStep() {
         var steps =
                 lines.get().stream()
                         .filter(Choice.Step.class::isInstance)
                         .map(Choice.Step.class::cast)
                         .toList();
-        var moving = steps.stream().filter(this::changes).toList();
-        var among = moving.isEmpty() ? steps : moving;
-        if (!among.isEmpty()) {
-            take.accept(among.get(random.nextInt(among.size())));
+        var effective = steps.stream().filter(this::changesState).toList();
+        var candidates = effective.isEmpty() ? steps : effective;
+        if (!candidates.isEmpty()) {
+            onStep.accept(candidates.get(random.nextInt(candidates.size())));
         }
     }
 
-    private boolean changes(Choice.Step step) {
-        return shown.get()
-                .filter(it -> it.visit().state().equals(step.transition().after()))
+    private boolean changesState(Choice.Step step) {
+        return stepList.get()
+                .filter(it -> it.node().state().equals(step.transition().after()))
                 .isEmpty();
     }
 
     /// True when what is shown can be done on this visit.
-    public boolean belongTo(ExplorationNode node) {
-        return shown.get().filter(it -> it.visit() == node).isPresent()
-                && knowing.get() != Knowing.WAITING;
+    public boolean isLoadedFor(ExplorationNode node) {
+        return stepList.get().filter(it -> it.node() == node).isPresent()
+                && status.get() != LoadStatus.WAITING;
     }
 
-    public void fail() {
-        shown.set(Optional.empty());
+    public void showFailure() {
+        stepList.set(Optional.empty());
         scene.set(Optional.empty());
-        knowing.set(Knowing.FAILED);
+        status.set(LoadStatus.FAILED);
     }
 
     public void clear() {
         scene.set(Optional.empty());
-        shown.set(Optional.empty());
-        knowing.set(Knowing.NOTHING);
+        stepList.set(Optional.empty());
+        status.set(LoadStatus.NOTHING);
     }
 
-    private List<Choice> arranged() {
-        return shown.get()
+    private List<Choice> filteredRows() {
+        return stepList.get()
                 .map(it ->
-                        Choices.arranged(
-                                it.visit().state(), it.choices(), filter.get(), disabledToo.get()))
+                        Choices.filterAndGroup(
+                                it.node().state(), it.choices(), filter.get(), showDisabled.get()))
                 .orElse(List.of());
     }
 }

@@ -62,7 +62,7 @@ final class HostCard extends VBox {
         if (model.allowsSteps()) {
             controls.getStyleClass().add("host-controls");
         }
-        getChildren().addAll(head(card, acted), controls, picture);
+        getChildren().addAll(header(card, acted), controls, picture);
         pseudoClassStateChanged(PseudoClass.getPseudoClass("acted"), acted);
         pseudoClassStateChanged(
                 PseudoClass.getPseudoClass("isolated"), status.contains("ISOLATED"));
@@ -99,13 +99,13 @@ final class HostCard extends VBox {
         return status;
     }
 
-    private HBox head(HostScene.Card card, boolean acted) {
+    private HBox header(HostScene.Card card, boolean acted) {
         var name = new Label(card.name());
         name.getStyleClass().addAll("host-name", "lane-" + Math.floorMod(card.role(), 6));
         name.setUnderline(acted);
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        var head = new HBox(name, Panes.spacer());
-        head.setAlignment(Pos.CENTER_LEFT);
+        var header = new HBox(name, Panes.spacer());
+        header.setAlignment(Pos.CENTER_LEFT);
         card.host()
                 .filter(_ -> model.allowsSteps())
                 .ifPresent(host -> {
@@ -123,9 +123,9 @@ final class HostCard extends VBox {
                                     (stopped ? "Resume " : "Stop ") + host,
                                     () -> model.intervene(it -> it.togglingStopped(host)));
                     stop.getStyleClass().add("host-stop");
-                    head.getChildren().addAll(isolate, stop);
+                    header.getChildren().addAll(isolate, stop);
                 });
-        return head;
+        return header;
     }
 
     /// Offers the timeout, and the enabled actions that do not happen automatically.
@@ -170,7 +170,7 @@ final class HostCard extends VBox {
         if (steps.size() == 1) {
             model.choices().take(first);
         } else if (steps.size() == 2
-                && first.offer().beyond() != last.offer().beyond()
+                && first.offer().outOfBounds() != last.offer().outOfBounds()
                 && first.title().equals(last.title())) {
             model.choices()
                     .take(last.offer().sent().size() > first.offer().sent().size() ? last : first);

@@ -22,7 +22,7 @@ record HostMenus(HostControls model) {
 
     /// Returns the enabled steps of a card's host.
     List<Choice.Step> steps(HostScene.Card card) {
-        return model.choices().all().stream()
+        return model.choices().unfilteredRows().stream()
                 .filter(Choice.Step.class::isInstance)
                 .map(Choice.Step.class::cast)
                 .filter(it ->
@@ -32,23 +32,25 @@ record HostMenus(HostControls model) {
                 .toList();
     }
 
-    ContextMenu ofCard(HostScene.Card card, Interventions now) {
+    ContextMenu ofCard(HostScene.Card card, Interventions interventions) {
         var controls = new ArrayList<MenuItem>();
         card.host()
                 .ifPresent(host -> {
                     controls.add(
                             item(
-                                    now.stopped().contains(host) ? "Resume" : "Stop",
+                                    interventions.stopped().contains(host) ? "Resume" : "Stop",
                                     () -> model.intervene(it -> it.togglingStopped(host))));
                     controls.add(
                             item(
-                                    now.isolated().contains(host) ? "Reconnect" : "Isolate",
+                                    interventions.isolated().contains(host)
+                                            ? "Reconnect"
+                                            : "Isolate",
                                     () -> model.intervene(it -> it.togglingIsolated(host))));
                     if (steps(card).stream()
                             .anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
                         controls.add(item("Fire timeout", () -> model.fireTimeout(host)));
                     }
-                    if (now.dropped().stream()
+                    if (interventions.dropped().stream()
                             .anyMatch(packet -> packet.destination().equals(host))) {
                         controls.add(
                                 item(
@@ -60,14 +62,14 @@ record HostMenus(HostControls model) {
                                                                         .equals(host)))));
                     }
                 });
-        var refused =
-                model.choices().all().stream()
-                        .filter(Choice.Refused.class::isInstance)
-                        .map(Choice.Refused.class::cast)
+        var disabled =
+                model.choices().unfilteredRows().stream()
+                        .filter(Choice.DisabledAction.class::isInstance)
+                        .map(Choice.DisabledAction.class::cast)
                         .filter(it -> it.host().equals(card.name()) && it.packets().isEmpty())
-                        .map(it -> note(it.title() + ": " + it.reason()))
+                        .map(it -> disabledItem(it.title() + ": " + it.reason()))
                         .toList();
-        return menu(List.of(controls, items(steps(card)), refused));
+        return menu(List.of(controls, items(steps(card)), disabled));
     }
 
     ContextMenu ofSteps(List<Choice.Step> steps) {
@@ -75,37 +77,37 @@ record HostMenus(HostControls model) {
     }
 
     /// Returns one submenu for each packet.
-    ContextMenu ofFlights(List<Situation.Flight> flights) {
+    ContextMenu ofPackets(List<Situation.PendingPacket> packetsInFlight) {
         var packets = new ArrayList<MenuItem>();
-        for (var flight : flights) {
-            var each = new Menu(shortened(describe(flight)));
-            each.setMnemonicParsing(false);
-            each.getItems().setAll(choices(flight));
-            packets.add(each);
+        for (var inFlight : packetsInFlight) {
+            var submenu = new Menu(truncate(describe(inFlight)));
+            submenu.setMnemonicParsing(false);
+            submenu.getItems().setAll(packetItems(inFlight));
+            packets.add(submenu);
         }
         var menu = menu(List.of());
         menu.getItems().setAll(packets);
         return menu;
     }
 
-    ContextMenu ofFlight(Situation.Flight flight) {
-        return menu(List.of(List.of(note(describe(flight))), choices(flight)));
+    ContextMenu ofPacket(Situation.PendingPacket inFlight) {
+        return menu(List.of(List.of(disabledItem(describe(inFlight))), packetItems(inFlight)));
     }
 
-    static String describe(Situation.Flight flight) {
-        var packet = flight.packet();
+    static String describe(Situation.PendingPacket inFlight) {
+        var packet = inFlight.packet();
         return "%s → %s: %s"
                 .formatted(packet.source(), packet.destination(), ValueText.call(packet.message()));
     }
 
-    private List<MenuItem> choices(Situation.Flight flight) {
+    private List<MenuItem> packetItems(Situation.PendingPacket inFlight) {
         var items =
                 new ArrayList<>(
                         items(
-                                model.choices().all().stream()
+                                model.choices().unfilteredRows().stream()
                                         .filter(it ->
                                                 it instanceof Choice.Step step
-                                                        && flight.deliveries()
+                                                        && inFlight.deliveries()
                                                                 .contains(step.offer()))
                                         .map(Choice.Step.class::cast)
                                         .toList()));
@@ -113,13 +115,14 @@ record HostMenus(HostControls model) {
             var reason =
                     model.choices().packets().get().stream()
                             .filter(it ->
-                                    it.packet().equals(flight.packet())
-                                            && !it.hindrance().isEmpty())
-                            .map(InFlight::hindrance)
+                                    it.packet().equals(inFlight.packet())
+                                            && !it.blockReason().isEmpty())
+                            .map(InFlight::blockReason)
                             .findFirst();
-            items.add(note("Cannot be delivered: " + reason.orElse(flight.obstacle())));
+            items.add(
+                    disabledItem("Cannot be delivered: " + reason.orElse(inFlight.blockReason())));
         }
-        items.add(item("Drop", () -> model.drop(flight.packet())));
+        items.add(item("Drop", () -> model.drop(inFlight.packet())));
         return items;
     }
 
@@ -127,7 +130,7 @@ record HostMenus(HostControls model) {
         return steps.stream()
                 .map(step -> {
                     var detail =
-                            step.twin()
+                            step.ambiguous()
                                     ? step.effect()
                                     : step.detail().lines().findFirst().orElse("");
                     return item(step.title() + "   " + detail, () -> model.choices().take(step));
@@ -146,7 +149,7 @@ record HostMenus(HostControls model) {
             if (group.size() > MAX_ITEMS) {
                 menu.getItems()
                         .add(
-                                note(
+                                disabledItem(
                                         "%d more are listed under Actions"
                                                 .formatted(group.size() - MAX_ITEMS)));
             }
@@ -155,19 +158,19 @@ record HostMenus(HostControls model) {
     }
 
     private static MenuItem item(String text, Runnable action) {
-        var item = new MenuItem(shortened(text));
+        var item = new MenuItem(truncate(text));
         item.setMnemonicParsing(false);
         item.setOnAction(_ -> action.run());
         return item;
     }
 
-    private static MenuItem note(String text) {
+    private static MenuItem disabledItem(String text) {
         var item = item(text, () -> {});
         item.setDisable(true);
         return item;
     }
 
-    private static String shortened(String text) {
+    private static String truncate(String text) {
         return Ascii.truncate(text.strip(), MAX_LENGTH, "…");
     }
 }

@@ -20,7 +20,8 @@ import java.util.Optional;
 ///
 /// @param cards the hosts in order, followed by the shared variables and other pictured values
 /// @param labels a short picture of each packet in flight
-record HostScene(List<Card> cards, List<Situation.Flight> flights, Map<Packet<?>, Shape> labels) {
+record HostScene(
+        List<Card> cards, List<Situation.PendingPacket> inFlight, Map<Packet<?>, Shape> labels) {
     static final String SHARED = "shared";
 
     /// The number of fields in the picture of a state that the model does not draw.
@@ -35,11 +36,11 @@ record HostScene(List<Card> cards, List<Situation.Flight> flights, Map<Packet<?>
     record Card(String name, Optional<HostId> host, int role, Shape picture, boolean crashed) {}
 
     /// Runs the model's pictures, so call it in the background.
-    static HostScene of(Situation now) {
-        var instance = now.instance();
-        var state = now.position().state();
-        var flights = now.inFlight();
-        var packets = flights.stream().<Packet<?>>map(Situation.Flight::packet).toList();
+    static HostScene of(Situation situation) {
+        var instance = situation.instance();
+        var state = situation.position().state();
+        var inFlight = situation.inFlight();
+        var packets = inFlight.stream().<Packet<?>>map(Situation.PendingPacket::packet).toList();
         var pictures = StatePictures.withPackets(instance, state, packets);
         var roles = instance.hosts().stream().map(HostId::role).distinct().toList();
         var cards = new ArrayList<Card>();
@@ -49,35 +50,35 @@ record HostScene(List<Card> cards, List<Situation.Flight> flights, Map<Packet<?>
                             host.id().toString(),
                             Optional.of(host.id()),
                             roles.indexOf(host.id().role()),
-                            pictures.hosts().getOrDefault(host.id(), fields(host.state())),
+                            pictures.hosts().getOrDefault(host.id(), defaultPicture(host.state())),
                             state.environment().filter(it -> !it.isUp(host.id())).isPresent()));
         }
-        var others =
+        var sharedPicture =
                 pictures.values().isEmpty()
-                        ? state.shared().map(HostScene::fields)
+                        ? state.shared().map(HostScene::defaultPicture)
                         : Optional.of(Shape.of(Shape.Form.ROW, "", pictures.values()));
-        others.ifPresent(
+        sharedPicture.ifPresent(
                 it -> cards.add(new Card(SHARED, Optional.empty(), roles.size(), it, false)));
         var labels = new HashMap<>(pictures.packets());
         packets.forEach(packet ->
                 labels.computeIfAbsent(packet, _ -> text(ValueText.call(packet.message()))));
-        return new HostScene(cards, flights, labels);
+        return new HostScene(cards, inFlight, labels);
     }
 
     /// Returns the default picture, which has one line for each field.
-    private static Shape fields(Object state) {
+    private static Shape defaultPicture(Object state) {
         if (!(state instanceof Record record)) {
             return text(ValueText.of(state));
         }
-        var all = Records.components(record.getClass());
+        var components = Records.components(record.getClass());
         var lines = new ArrayList<Shape>();
-        all.stream()
-                .limit(all.size() > MAX_FIELDS ? MAX_FIELDS - 1 : MAX_FIELDS)
+        components.stream()
+                .limit(components.size() > MAX_FIELDS ? MAX_FIELDS - 1 : MAX_FIELDS)
                 .forEach(it ->
                         lines.add(
                                 text(it.getName() + ": " + ValueText.of(Records.get(it, record)))));
-        if (lines.size() < all.size()) {
-            lines.add(text("and %d more fields".formatted(all.size() - lines.size())));
+        if (lines.size() < components.size()) {
+            lines.add(text("and %d more fields".formatted(components.size() - lines.size())));
         }
         return lines.isEmpty()
                 ? text(ValueText.call(state))

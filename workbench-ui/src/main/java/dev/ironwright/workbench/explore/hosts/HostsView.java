@@ -55,8 +55,8 @@ public final class HostsView extends ScrollPane {
     }
 
     private void show(HostScene scene) {
-        var here = model.current();
-        var actor = here.transition().flatMap(it -> new Offer(it, false).host());
+        var current = model.current();
+        var actor = current.transition().flatMap(it -> new Offer(it, false).host());
         var shapes = ShapeNodes.of(palette.getValue());
         var hosts = scene.cards().stream().map(HostScene.Card::host).toList();
         for (int i = 0; i < hosts.size(); i++) {
@@ -74,19 +74,19 @@ public final class HostsView extends ScrollPane {
                     new HostCard(
                             model,
                             scene.cards().get(i),
-                            here.interventions(),
+                            current.interventions(),
                             shapes,
                             actor.isPresent() && actor.equals(host)),
                     i,
                     0);
             var arriving =
-                    scene.flights().stream()
+                    scene.inFlight().stream()
                             .filter(it -> host.equals(Optional.of(it.packet().destination())))
                             .toList();
             grid.add(new PacketStack(model, arriving, scene.labels()), i, 2);
         }
         var routes = new LinkedHashMap<PacketArrows.Route, Boolean>();
-        for (var flight : scene.flights()) {
+        for (var flight : scene.inFlight()) {
             var packet = flight.packet();
             routes.merge(
                     new PacketArrows.Route(

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// @param count the number of identical packets
 /// @param kind ADDED if the last step sent the packet, REMOVED if it consumed it, otherwise
 ///   SAME
-/// @param hindrance why the packet cannot be delivered; empty if it can, or if not yet known
+/// @param blockReason why the packet cannot be delivered; empty if it can, or if not yet known
 public record InFlight(
         Packet<?> packet,
         String message,
@@ -33,7 +33,7 @@ public record InFlight(
         Field.Kind kind,
         List<Trace.Transition> deliveries,
         Optional<Trace.Transition> drop,
-        String hindrance) {
+        String blockReason) {
 
     private static final Comparator<Packet<?>> BY_HOSTS =
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
@@ -44,7 +44,7 @@ public record InFlight(
     }
 
     /// True when the last step had nothing to do with it and nobody can receive it here.
-    boolean idle() {
+    boolean isUndeliverable() {
         return kind == Field.Kind.SAME && deliveries.isEmpty();
     }
 
@@ -52,30 +52,37 @@ public record InFlight(
     /// where the network keeps the order in which they were sent, in that order.
     static List<InFlight> of(ExplorationNode node, Situation situation, List<Disabled> disabled) {
         boolean inOrder = situation.instance().setup().network().ordered();
-        var now = counts(node.state());
-        var before = node.parent().map(ExplorationNode::state).map(InFlight::counts).orElse(now);
+        var currentCounts = counts(node.state());
+        var previousCounts =
+                node.parent()
+                        .map(ExplorationNode::state)
+                        .map(InFlight::counts)
+                        .orElse(currentCounts);
         var deliveries = new HashMap<Packet<?>, List<Trace.Transition>>();
         var drops = new HashMap<Packet<?>, Trace.Transition>();
         for (var offer : situation.offers()) {
-            var each = offer.transition();
-            switch (each.step()) {
+            var transition = offer.transition();
+            switch (transition.step()) {
                 case Step.Taken taken ->
                         taken.received()
                                 .ifPresent(p ->
                                         deliveries
                                                 .computeIfAbsent(p, _ -> new ArrayList<>())
-                                                .add(each));
-                case Step.Drop(var packet, var _) -> drops.putIfAbsent(packet, each);
+                                                .add(transition));
+                case Step.Drop(var packet, var _) -> drops.putIfAbsent(packet, transition);
                 case Step.Shared _, Step.Environmental _ -> {}
             }
         }
         var reasons = reasons(disabled);
         var rows = new ArrayList<InFlight>();
-        var all = new ArrayList<Packet<?>>(now.keySet());
-        before.keySet().stream().filter(packet -> !now.containsKey(packet)).forEach(all::add);
-        all.sort(inOrder ? BY_HOSTS : BY_HOSTS.thenComparing(it -> ValueText.call(it.message())));
-        for (var packet : all) {
-            int count = now.getOrDefault(packet, 0);
+        var packets = new ArrayList<Packet<?>>(currentCounts.keySet());
+        previousCounts.keySet().stream()
+                .filter(packet -> !currentCounts.containsKey(packet))
+                .forEach(packets::add);
+        packets.sort(
+                inOrder ? BY_HOSTS : BY_HOSTS.thenComparing(it -> ValueText.call(it.message())));
+        for (var packet : packets) {
+            int count = currentCounts.getOrDefault(packet, 0);
             if (count == 0) {
                 rows.add(row(packet, 1, Field.Kind.REMOVED, List.of(), Optional.empty(), ""));
                 continue;
@@ -84,7 +91,7 @@ public record InFlight(
                     row(
                             packet,
                             count,
-                            count > before.getOrDefault(packet, 0)
+                            count > previousCounts.getOrDefault(packet, 0)
                                     ? Field.Kind.ADDED
                                     : Field.Kind.SAME,
                             deliveries.getOrDefault(packet, List.of()),
@@ -126,10 +133,10 @@ public record InFlight(
                                 Collectors.mapping(
                                         Disabled::reason,
                                         Collectors.collectingAndThen(
-                                                Collectors.toList(), InFlight::each))));
+                                                Collectors.toList(), InFlight::joinDistinct))));
     }
 
-    private static String each(List<String> reasons) {
+    private static String joinDistinct(List<String> reasons) {
         return reasons.stream().distinct().collect(Collectors.joining("; "));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Objects;
 /// Draws an arrow from each sender's card to the packets in flight below each destination's card.
 final class PacketArrows extends Region {
     private static final double HEIGHT = 24;
-    private static final double HEAD = 4;
+    private static final double ARROWHEAD_SIZE = 4;
 
     private final int columns;
     private final Map<Route, CubicCurve> curves = new LinkedHashMap<>();
@@ -26,14 +26,21 @@ final class PacketArrows extends Region {
         this.columns = columns;
         setMinSize(0, HEIGHT);
         setPrefSize(0, HEIGHT);
-        routes.forEach((route, open) -> {
+        routes.forEach((route, deliverable) -> {
             var curve = new CubicCurve();
-            curve.getStyleClass().addAll("packet-arrow", open ? "open" : "blocked");
-            var head = new Polygon(-HEAD, -1.5 * HEAD, HEAD, -1.5 * HEAD, 0, 0);
-            head.getStyleClass().addAll("packet-arrow-head", open ? "open" : "blocked");
+            curve.getStyleClass().addAll("packet-arrow", deliverable ? "open" : "blocked");
+            var arrowhead =
+                    new Polygon(
+                            -ARROWHEAD_SIZE,
+                            -1.5 * ARROWHEAD_SIZE,
+                            ARROWHEAD_SIZE,
+                            -1.5 * ARROWHEAD_SIZE,
+                            0,
+                            0);
+            arrowhead.getStyleClass().addAll("packet-arrow-head", deliverable ? "open" : "blocked");
             curves.put(route, curve);
-            heads.put(route, head);
-            getChildren().addAll(curve, head);
+            heads.put(route, arrowhead);
+            getChildren().addAll(curve, arrowhead);
         });
     }
 
@@ -50,10 +57,10 @@ final class PacketArrows extends Region {
             curve.setControlY1(0.8 * HEIGHT);
             curve.setControlX2(to);
             curve.setEndX(to);
-            curve.setEndY(HEIGHT - HEAD);
-            var head = Objects.requireNonNull(heads.get(route));
-            head.setTranslateX(to);
-            head.setTranslateY(HEIGHT);
+            curve.setEndY(HEIGHT - ARROWHEAD_SIZE);
+            var arrowhead = Objects.requireNonNull(heads.get(route));
+            arrowhead.setTranslateX(to);
+            arrowhead.setTranslateY(HEIGHT);
         });
     }
 }

@@ -28,7 +28,10 @@ import java.util.Objects;
 final class PacketStack extends VBox {
     private static final int MAX_SHOWN = 4;
 
-    PacketStack(HostControls model, List<Situation.Flight> flights, Map<Packet<?>, Shape> labels) {
+    PacketStack(
+            HostControls model,
+            List<Situation.PendingPacket> flights,
+            Map<Packet<?>, Shape> labels) {
         super(2);
         setMinWidth(0);
         var menus = new HostMenus(model);
@@ -36,8 +39,8 @@ final class PacketStack extends VBox {
                 flights.stream()
                         .sorted(Comparator.comparing(it -> it.deliveries().isEmpty()))
                         .toList();
-        int shown = ordered.size() > MAX_SHOWN ? MAX_SHOWN - 1 : ordered.size();
-        for (var flight : ordered.subList(0, shown)) {
+        int visibleCount = ordered.size() > MAX_SHOWN ? MAX_SHOWN - 1 : ordered.size();
+        for (var flight : ordered.subList(0, visibleCount)) {
             getChildren()
                     .add(
                             chip(
@@ -46,37 +49,38 @@ final class PacketStack extends VBox {
                                     ShapeNodes.text(
                                             Objects.requireNonNull(labels.get(flight.packet())))));
         }
-        if (shown < ordered.size()) {
-            var more = new Button("%d more…".formatted(ordered.size() - shown));
+        if (visibleCount < ordered.size()) {
+            var more = new Button("%d more…".formatted(ordered.size() - visibleCount));
             more.getStyleClass().addAll(Styles.FLAT, "packet-more");
             more.setOnAction(_ ->
-                    menus.ofFlights(ordered.subList(shown, ordered.size()))
+                    menus.ofPackets(ordered.subList(visibleCount, ordered.size()))
                             .show(more, Side.BOTTOM, 0, 0));
             getChildren().add(more);
         }
     }
 
-    private static HBox chip(HostControls model, Situation.Flight flight, String label) {
+    private static HBox chip(HostControls model, Situation.PendingPacket flight, String label) {
         var menus = new HostMenus(model);
-        boolean waits = flight.deliveries().isEmpty();
+        boolean undeliverable = flight.deliveries().isEmpty();
         var deliver =
                 new Button(
                         label + " · " + flight.packet().source(),
-                        Icons.of(waits ? Feather.CLOCK : Feather.MAIL));
+                        Icons.of(undeliverable ? Feather.CLOCK : Feather.MAIL));
         deliver.setMnemonicParsing(false);
         deliver.setMinWidth(0);
         deliver.setMaxWidth(Double.MAX_VALUE);
-        deliver.getStyleClass().addAll(Styles.FLAT, waits ? "packet-waiting" : "packet-deliver");
-        Buttons.explain(
+        deliver.getStyleClass()
+                .addAll(Styles.FLAT, undeliverable ? "packet-waiting" : "packet-deliver");
+        Buttons.setHelp(
                 deliver,
                 HostMenus.describe(flight)
                         + "\n"
-                        + (waits ? flight.obstacle() : "Click to deliver."));
+                        + (undeliverable ? flight.blockReason() : "Click to deliver."));
         deliver.setOnAction(_ -> {
             if (flight.deliveries().size() == 1) {
                 model.take(flight.deliveries().getFirst().transition());
             } else {
-                menus.ofFlight(flight).show(deliver, Side.BOTTOM, 0, 0);
+                menus.ofPacket(flight).show(deliver, Side.BOTTOM, 0, 0);
             }
         });
         HBox.setHgrow(deliver, Priority.ALWAYS);
@@ -90,8 +94,8 @@ final class PacketStack extends VBox {
         var chip = new HBox(deliver, drop);
         chip.setAlignment(Pos.CENTER_LEFT);
         chip.getStyleClass().add("packet-chip");
-        chip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), waits);
-        chip.setOnContextMenuRequested(_ -> menus.ofFlight(flight).show(chip, Side.BOTTOM, 0, 0));
+        chip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), undeliverable);
+        chip.setOnContextMenuRequested(_ -> menus.ofPacket(flight).show(chip, Side.BOTTOM, 0, 0));
         return chip;
     }
 }

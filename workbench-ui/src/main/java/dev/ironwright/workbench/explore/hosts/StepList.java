@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// @param complete whether the disabled actions are included
 record StepList(
-        ExplorationNode visit,
+        ExplorationNode node,
         Situation situation,
         List<Choice> choices,
         List<InFlight> packets,
@@ -22,13 +22,13 @@ record StepList(
     }
 
     /// Formats large states, so call it in the background.
-    static StepList of(ExplorationNode visit, Situation situation, boolean complete) {
+    static StepList of(ExplorationNode node, Situation situation, boolean complete) {
         var disabled = complete ? situation.disabled() : List.<Disabled>of();
         return new StepList(
-                visit,
+                node,
                 situation,
-                Choices.of(visit, situation, disabled),
-                InFlight.of(visit, situation, disabled),
+                Choices.of(node, situation, disabled),
+                InFlight.of(node, situation, disabled),
                 complete);
     }
 }

@@ -26,40 +26,42 @@ public record OpenedScenario(
     }
 
     /// The same with other lines, replayed anew.
-    OpenedScenario with(Scenario changed) {
+    OpenedScenario withScenario(Scenario changed) {
         return new OpenedScenario(
                 changed, subject, model, initial, model.exploration(false).replay(changed));
     }
 
     /// How many steps are shown; -1 when not even the start is.
-    int shown() {
+    int visibleSteps() {
         return replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
     }
 
     /// The lines behind the steps that are shown.
-    List<Line> ahead() {
-        var ahead = new ArrayList<Line>();
+    List<Line> hiddenLines() {
+        var hiddenLines = new ArrayList<Line>();
         int steps = 0;
         for (var line : scenario.lines()) {
             steps += line instanceof Line.Play ? 1 : 0;
-            if (steps > shown()) {
-                ahead.add(line);
+            if (steps > visibleSteps()) {
+                hiddenLines.add(line);
             }
         }
-        return ahead;
+        return hiddenLines;
     }
 
     /// Puts notes, assertions and questions to the states that are shown.
-    void remark(List<ExplorationNode> way) {
-        record Remark(int position, Line line) {}
+    void annotate(List<ExplorationNode> path) {
+        record PositionedLine(int position, Line line) {}
         Stream.of(
-                        replayed.notes().stream().map(it -> new Remark(it.position(), it.line())),
-                        replayed.checks().stream().map(it -> new Remark(it.position(), it.line())),
+                        replayed.notes().stream()
+                                .map(it -> new PositionedLine(it.position(), it.line())),
+                        replayed.checks().stream()
+                                .map(it -> new PositionedLine(it.position(), it.line())),
                         replayed.questions().stream()
-                                .map(it -> new Remark(it.position(), it.line())))
+                                .map(it -> new PositionedLine(it.position(), it.line())))
                 .flatMap(each -> each)
-                .filter(each -> each.position() <= shown())
+                .filter(each -> each.position() <= visibleSteps())
                 .sorted(Comparator.comparingInt(each -> each.line().number()))
-                .forEach(each -> way.get(each.position()).remark(each.line()));
+                .forEach(each -> path.get(each.position()).annotate(each.line()));
     }
 }

@@ -28,56 +28,62 @@ public final class QuestionPane extends VBox {
     private final Label number = Panes.heading("");
     private final VBox steps = new VBox(3);
     private final Label prompt = line("", "question-note");
-    private final Label place = new Label();
+    private final Label questionLabel = new Label();
     private final TextField answer = new TextField();
 
     /// @param presenting whether to offer a button that reveals the answer
     public QuestionPane(ScenarioQuestions model, ObservableValue<Boolean> presenting) {
         this.model = model;
         getStyleClass().add("question-pane");
-        var head = new HBox(number);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        presenting.subscribe(now -> Panes.show(head, !now));
+        var header = new HBox(number);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        presenting.subscribe(isPresenting -> Panes.show(header, !isPresenting));
         var scroll = new ScrollPane(steps);
         scroll.setFitToWidth(true);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        place.setId("question");
-        place.setWrapText(true);
-        place.setMinHeight(USE_PREF_SIZE);
+        questionLabel.setId("question");
+        questionLabel.setWrapText(true);
+        questionLabel.setMinHeight(USE_PREF_SIZE);
         answer.setId("answer");
         answer.setPromptText("Your answer");
         answer.setOnAction(_ -> model.answer(answer.getText()));
         HBox.setHgrow(answer, Priority.ALWAYS);
-        var give = new Button("Answer");
-        give.setId("give-answer");
-        give.getStyleClass().add(Styles.ACCENT);
-        give.setMinWidth(USE_PREF_SIZE);
-        give.setOnAction(_ -> model.answer(answer.getText()));
-        var judged = new Label();
-        judged.setId("judged");
-        judged.setWrapText(true);
-        judged.setMinHeight(USE_PREF_SIZE);
-        judged.textProperty().bind(model.judgedProperty());
-        var solve = new Button("Reveal");
-        solve.setId("reveal-answer");
-        solve.setMinWidth(USE_PREF_SIZE);
-        solve.setOnAction(_ -> model.solve());
-        presenting.subscribe(now -> Panes.show(solve, now));
+        var answerButton = new Button("Answer");
+        answerButton.setId("give-answer");
+        answerButton.getStyleClass().add(Styles.ACCENT);
+        answerButton.setMinWidth(USE_PREF_SIZE);
+        answerButton.setOnAction(_ -> model.answer(answer.getText()));
+        var feedback = new Label();
+        feedback.setId("judged");
+        feedback.setWrapText(true);
+        feedback.setMinHeight(USE_PREF_SIZE);
+        feedback.textProperty().bind(model.feedbackProperty());
+        var revealButton = new Button("Reveal");
+        revealButton.setId("reveal-answer");
+        revealButton.setMinWidth(USE_PREF_SIZE);
+        revealButton.setOnAction(_ -> model.revealAnswer());
+        presenting.subscribe(isPresenting -> Panes.show(revealButton, isPresenting));
         // A presentation shows the last answer below the hosts.
-        judged.textProperty()
+        feedback.textProperty()
                 .subscribe(text ->
                         Panes.show(
-                                judged,
+                                feedback,
                                 !text.isEmpty()
                                         && !(presenting.getValue()
                                                 && text.equals(ScenarioQuestions.CORRECT))));
-        Buttons.explain(answer, "Write lists as […], sets as {…} and records as (field=…).");
-        var form = new VBox(6, prompt, place, new HBox(8, answer, give, solve), judged);
+        Buttons.setHelp(answer, "Write lists as […], sets as {…} and records as (field=…).");
+        var form =
+                new VBox(
+                        6,
+                        prompt,
+                        questionLabel,
+                        new HBox(8, answer, answerButton, revealButton),
+                        feedback);
         form.getStyleClass().add("question-form");
-        getChildren().setAll(head, scroll, form);
+        getChildren().setAll(header, scroll, form);
         // Another answer takes the place of a wrong one.
-        model.judgedProperty().subscribe(_ -> answer.selectAll());
+        model.feedbackProperty().subscribe(_ -> answer.selectAll());
         model.openedProperty().subscribe(_ -> show());
     }
 
@@ -87,13 +93,16 @@ public final class QuestionPane extends VBox {
             return;
         }
         var opened = model.openedProperty().get().orElseThrow();
-        var all = opened.replayed().questions();
-        number.setText("Question %d of %d".formatted(all.indexOf(question.get()) + 1, all.size()));
-        place.setText("After these steps, what is %s?".formatted(question.get().line().place()));
+        var questions = opened.replayed().questions();
+        number.setText(
+                "Question %d of %d"
+                        .formatted(questions.indexOf(question.get()) + 1, questions.size()));
+        questionLabel.setText(
+                "After these steps, what is %s?".formatted(question.get().line().place()));
         var lines = new ArrayList<Node>();
         var notes = new ArrayList<String>();
-        int step = TraceTree.number(Math.max(opened.shown(), 0));
-        for (var line : opened.ahead()) {
+        int step = TraceTree.number(Math.max(opened.visibleSteps(), 0));
+        for (var line : opened.hiddenLines()) {
             if (line.equals(question.get().line())) {
                 break;
             }

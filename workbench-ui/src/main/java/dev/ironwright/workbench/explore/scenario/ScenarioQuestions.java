@@ -27,16 +27,16 @@ public final class ScenarioQuestions {
     static final String CORRECT = "Correct.";
 
     private final Threads threads;
-    private final Consumer<OpenedScenario> reveal;
-    private final Map<ExplorationTree, OpenedScenario> all = new HashMap<>();
+    private final Consumer<OpenedScenario> onCorrectAnswer;
+    private final Map<ExplorationTree, OpenedScenario> scenariosByTree = new HashMap<>();
     private final ReadOnlyObjectWrapper<Optional<OpenedScenario>> opened =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyStringWrapper judged = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper feedback = new ReadOnlyStringWrapper("");
 
-    /// @param reveal shows what a right answer opens
-    public ScenarioQuestions(Threads threads, Consumer<OpenedScenario> reveal) {
+    /// @param onCorrectAnswer shows what a right answer opens
+    public ScenarioQuestions(Threads threads, Consumer<OpenedScenario> onCorrectAnswer) {
         this.threads = threads;
-        this.reveal = reveal;
+        this.onCorrectAnswer = onCorrectAnswer;
     }
 
     public ReadOnlyObjectProperty<Optional<OpenedScenario>> openedProperty() {
@@ -44,8 +44,8 @@ public final class ScenarioQuestions {
     }
 
     /// What came of the last answer; empty before there is one.
-    public ReadOnlyStringProperty judgedProperty() {
-        return judged.getReadOnlyProperty();
+    public ReadOnlyStringProperty feedbackProperty() {
+        return feedback.getReadOnlyProperty();
     }
 
     /// The question that is to be answered; empty when there is none.
@@ -56,25 +56,27 @@ public final class ScenarioQuestions {
     /// Asks the questions of a scenario.
     ///
     /// @param tree where its states are visited; empty while not even the start is shown
-    public void ask(OpenedScenario scenario, Optional<ExplorationTree> tree) {
-        tree.ifPresent(it -> all.put(it, scenario));
+    public void start(OpenedScenario scenario, Optional<ExplorationTree> tree) {
+        tree.ifPresent(it -> scenariosByTree.put(it, scenario));
         opened.set(Optional.of(scenario));
     }
 
     /// Goes on with the questions of what was explored before.
     public void enter(ExplorationTree tree) {
-        judged.set("");
-        opened.set(Optional.ofNullable(all.get(tree)));
+        feedback.set("");
+        opened.set(Optional.ofNullable(scenariosByTree.get(tree)));
     }
 
     public void leave() {
-        judged.set("");
+        feedback.set("");
         opened.set(Optional.empty());
     }
 
     /// The scenario of an exploration as far as it is not shown yet.
-    public List<Line> ahead(ExplorationTree tree) {
-        return Optional.ofNullable(all.get(tree)).map(OpenedScenario::ahead).orElse(List.of());
+    public List<Line> hiddenLines(ExplorationTree tree) {
+        return Optional.ofNullable(scenariosByTree.get(tree))
+                .map(OpenedScenario::hiddenLines)
+                .orElse(List.of());
     }
 
     /// Answers the question.
@@ -87,26 +89,26 @@ public final class ScenarioQuestions {
             return;
         }
         try {
-            var changed = answered(before.orElseThrow().scenario(), question.get().line(), value);
-            threads.ask(
-                    () -> before.get().with(changed),
+            var changed = withAnswer(before.orElseThrow().scenario(), question.get().line(), value);
+            threads.submit(
+                    () -> before.get().withScenario(changed),
                     after -> {
                         if (opened.get().equals(before)) {
-                            judge(after, value);
+                            gradeAnswer(after, value);
                         }
                     },
-                    thrown -> judged.set(String.valueOf(thrown.getMessage())));
+                    thrown -> feedback.set(String.valueOf(thrown.getMessage())));
         } catch (ScenarioException e) {
-            judged.set(e.rule());
+            feedback.set(e.rule());
         }
     }
 
     /// Fills in the correct answer, for a presenter.
-    public void solve() {
+    public void revealAnswer() {
         var before = opened.get();
         question()
                 .ifPresent(question ->
-                        threads.ask(
+                        threads.submit(
                                 () ->
                                         new Replay(before.orElseThrow().subject().instance())
                                                 .solution(before.get().scenario(), question),
@@ -115,7 +117,7 @@ public final class ScenarioQuestions {
                                         solution.ifPresentOrElse(
                                                 this::answer,
                                                 () ->
-                                                        judged.set(
+                                                        feedback.set(
                                                                 "The question does not match the"
                                                                         + " model."));
                                     }
@@ -131,7 +133,7 @@ public final class ScenarioQuestions {
                 .reduce((_, later) -> later);
     }
 
-    private static Scenario answered(Scenario scenario, Line.Ask question, String value) {
+    private static Scenario withAnswer(Scenario scenario, Line.Ask question, String value) {
         var answer = Line.parse(question.answered(Optional.empty()) + " == " + value);
         return scenario.withLines(
                 scenario.lines().stream()
@@ -139,13 +141,13 @@ public final class ScenarioQuestions {
                         .toList());
     }
 
-    private void judge(OpenedScenario after, String value) {
+    private void gradeAnswer(OpenedScenario after, String value) {
         var next = after.replayed().next();
         if (next.filter(it -> it.answer() == Answer.WRONG).isPresent()) {
-            judged.set(value.strip() + " is incorrect.");
+            feedback.set(value.strip() + " is incorrect.");
             return;
         }
-        reveal.accept(after);
-        judged.set(CORRECT);
+        onCorrectAnswer.accept(after);
+        feedback.set(CORRECT);
     }
 }

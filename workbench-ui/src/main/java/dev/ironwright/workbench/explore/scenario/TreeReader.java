@@ -24,7 +24,7 @@ public final class TreeReader {
     private final OpenedScenario opened;
     private final ExplorationTree tree;
     private final Set<ExplorationNode> added = new HashSet<>();
-    private Optional<ExplorationNode> here = Optional.empty();
+    private Optional<ExplorationNode> savedPosition = Optional.empty();
 
     private TreeReader(OpenedScenario opened, ExplorationTree tree) {
         this.opened = opened;
@@ -41,15 +41,15 @@ public final class TreeReader {
     /// Adds the states that an answer has unlocked to a tree. Runs no model code.
     public static void extend(OpenedScenario opened, ExplorationTree tree) {
         var reader = new TreeReader(opened, tree);
-        reader.added.addAll(tree.all());
+        reader.added.addAll(tree.nodes());
         reader.addMainPath();
     }
 
     private List<ExplorationNode> addMainPath() {
-        return add(
+        return addPath(
                 opened,
                 opened.scenario().lines().stream()
-                        .takeWhile(line -> branch(line).isEmpty())
+                        .takeWhile(line -> sharedStateCount(line).isEmpty())
                         .toList());
     }
 
@@ -58,22 +58,23 @@ public final class TreeReader {
         var main = addMainPath();
         var previous = opened.scenario();
         for (int i = 0; i < lines.size() && opened.replayed().next().isEmpty(); i++) {
-            var shared = branch(lines.get(i));
+            var shared = sharedStateCount(lines.get(i));
             if (shared.isPresent()) {
-                previous = path(previous, shared.get(), lines.subList(i + 1, lines.size()));
-                var replayed = opened.with(previous);
-                var nodes = add(replayed, previous.lines());
+                previous =
+                        branchScenario(previous, shared.get(), lines.subList(i + 1, lines.size()));
+                var replayed = opened.withScenario(previous);
+                var nodes = addPath(replayed, previous.lines());
                 replayed.replayed()
                         .stop()
                         .ifPresent(stop ->
                                 (nodes.isEmpty() ? main.getFirst() : nodes.getLast())
-                                        .lose(
+                                        .addDroppedBranch(
                                                 "%s is no longer possible: %s"
                                                         .formatted(stop.line(), stop.why())));
             }
         }
-        tree.go(main.getLast());
-        tree.go(here.orElse(main.getFirst()));
+        tree.moveTo(main.getLast());
+        tree.moveTo(savedPosition.orElse(main.getFirst()));
         return tree;
     }
 
@@ -83,14 +84,14 @@ public final class TreeReader {
                 : Optional.empty();
     }
 
-    private static Optional<Integer> branch(Line line) {
+    private static Optional<Integer> sharedStateCount(Line line) {
         return directive(line)
                 .filter(it -> it.matches("branch \\d{1,9}"))
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));
     }
 
     /// Returns the scenario for a branch: the steps to its shared states, followed by its own lines.
-    private static Scenario path(Scenario previous, int shared, List<Line> following) {
+    private static Scenario branchScenario(Scenario previous, int shared, List<Line> following) {
         var text = new StringBuilder(previous.withLines(List.of()).text()).append('\n');
         int states = 1;
         for (var line : previous.lines()) {
@@ -115,16 +116,16 @@ public final class TreeReader {
     }
 
     /// Adds a replayed path with its remarks and directives, and returns its nodes.
-    private List<ExplorationNode> add(OpenedScenario path, List<Line> lines) {
+    private List<ExplorationNode> addPath(OpenedScenario path, List<Line> lines) {
         if (path.replayed().trace().isEmpty()) {
             return List.of();
         }
-        var old = Set.copyOf(added);
+        var existing = Set.copyOf(added);
         var nodes =
-                tree.follow(
+                tree.addTrace(
                         path.replayed().trace().get(),
                         path.scenario().stepsWithinBounds().orElse(Integer.MAX_VALUE));
-        path.remark(nodes);
+        path.annotate(nodes);
         added.addAll(nodes);
         var directives = ArrayListMultimap.<Integer, String>create();
         int position = 0;
@@ -133,12 +134,15 @@ public final class TreeReader {
             directives.putAll(position, directive(line).stream().toList());
         }
         for (var node : nodes) {
-            var own = new ArrayList<>(directives.get(node.depth()));
-            if (own.remove("here")) {
-                here = Optional.of(node);
+            var nodeDirectives = new ArrayList<>(directives.get(node.depth()));
+            if (nodeDirectives.remove("here")) {
+                savedPosition = Optional.of(node);
             }
-            if (!old.contains(node)) {
-                node.intervene(own.isEmpty() ? node.inherited() : interventions(own, node.state()));
+            if (!existing.contains(node)) {
+                node.setInterventions(
+                        nodeDirectives.isEmpty()
+                                ? node.inheritedInterventions()
+                                : interventions(nodeDirectives, node.state()));
             }
         }
         return nodes;

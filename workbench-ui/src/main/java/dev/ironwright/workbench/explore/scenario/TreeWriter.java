@@ -37,46 +37,46 @@ public final class TreeWriter {
 
     private final ExplorationSession session;
     private final List<List<ExplorationNode>> paths = new ArrayList<>();
-    private final Map<ExplorationNode, List<Line>> remarks = new HashMap<>();
+    private final Map<ExplorationNode, List<Line>> annotations = new HashMap<>();
 
     /// Copies what can change in the tree, so that [#scenario] can run in the background.
     public TreeWriter(ExplorationSession session) {
         this.session = session;
-        var tree = session.visits();
+        var tree = session.tree();
         var main = Set.copyOf(tree.path());
         var mainLast = Comparator.<ExplorationNode, Boolean>comparing(main::contains);
-        var open = new ArrayDeque<>(tree.roots().reversed().stream().sorted(mainLast).toList());
+        var pending = new ArrayDeque<>(tree.roots().reversed().stream().sorted(mainLast).toList());
         paths.add(tree.path());
-        boolean plain = true;
-        while (!open.isEmpty()) {
-            var node = open.removeLast();
-            node.children().reversed().stream().sorted(mainLast).forEach(open::addLast);
+        boolean isSinglePath = true;
+        while (!pending.isEmpty()) {
+            var node = pending.removeLast();
+            node.children().reversed().stream().sorted(mainLast).forEach(pending::addLast);
             if (node.children().isEmpty() && !main.contains(node)) {
-                paths.add(node.way());
+                paths.add(node.pathFromRoot());
             }
             var directives = interventions(node);
-            plain &= directives.isEmpty() && main.contains(node);
-            remarks.put(
+            isSinglePath &= directives.isEmpty() && main.contains(node);
+            annotations.put(
                     node,
-                    Stream.concat(node.remarks().stream(), directives.stream())
+                    Stream.concat(node.annotations().stream(), directives.stream())
                             .collect(Collectors.toCollection(ArrayList::new)));
         }
-        if (!plain) {
-            remarks(tree.current()).add(directive("here"));
+        if (!isSinglePath) {
+            annotations(tree.current()).add(directive("here"));
         }
     }
 
-    private List<Line> remarks(ExplorationNode node) {
-        return Objects.requireNonNull(remarks.get(node));
+    private List<Line> annotations(ExplorationNode node) {
+        return Objects.requireNonNull(annotations.get(node));
     }
 
     private static List<Line> interventions(ExplorationNode node) {
-        var now = node.interventions();
+        var current = node.interventions();
         var lines = new ArrayList<Line>();
-        if (!now.equals(node.inherited())) {
-            now.stopped().forEach(host -> lines.add(directive("stopped " + host)));
-            now.isolated().forEach(host -> lines.add(directive("isolated " + host)));
-            now.dropped().forEach(packet -> lines.add(directive("dropped " + text(packet))));
+        if (!current.equals(node.inheritedInterventions())) {
+            current.stopped().forEach(host -> lines.add(directive("stopped " + host)));
+            current.isolated().forEach(host -> lines.add(directive("isolated " + host)));
+            current.dropped().forEach(packet -> lines.add(directive("dropped " + text(packet))));
             if (lines.isEmpty()) {
                 lines.add(directive("none"));
             }
@@ -98,10 +98,10 @@ public final class TreeWriter {
     /// Runs model code.
     ///
     /// @param hidden the lines after the current path that an open question hides
-    public Scenario scenario(String title, String story, String model, List<Line> hidden) {
+    public Scenario scenario(String title, String description, String model, List<Line> hidden) {
         var subject = session.subject();
         var start = new Trace(paths.getFirst().getFirst().state(), List.of());
-        var head = Scenario.of(title, story, model, subject.instance(), start);
+        var header = Scenario.of(title, description, model, subject.instance(), start);
         var lines = lines(paths.getFirst(), 0);
         lines.addAll(hidden);
         for (int i = 1; i < paths.size(); i++) {
@@ -112,14 +112,14 @@ public final class TreeWriter {
                     .flatMap(line -> line.toString().lines())
                     .forEach(text -> lines.add(new Line.Blank(0, BRANCH_LINE + " " + text)));
         }
-        return head.withLines(lines);
+        return header.withLines(lines);
     }
 
     /// Returns the lines for the states of a path, except its first ones.
     private List<Line> lines(List<ExplorationNode> path, int skipped) {
         var subject = session.subject();
         var lines = new ArrayList<Line>();
-        var announced = new HashSet<String>();
+        var assertedClaims = new HashSet<String>();
         var steps = steps(path, Math.max(1, skipped)).iterator();
         for (var node : path.subList(skipped, path.size())) {
             if (node.parent().isEmpty()) {
@@ -127,13 +127,13 @@ public final class TreeWriter {
                         Scenario.of("", "", subject.spec(), subject.instance(), node.trace())
                                 .lines());
             } else {
-                if (node.beyond() && !node.parent().get().beyond()) {
+                if (node.outOfBounds() && !node.parent().get().outOfBounds()) {
                     lines.add(new Line.Lift(0));
                 }
                 lines.add(steps.next());
             }
-            lines.addAll(remarks(node));
-            lines.addAll(violations(node, announced));
+            lines.addAll(annotations(node));
+            lines.addAll(violations(node, assertedClaims));
         }
         return lines;
     }
@@ -141,29 +141,34 @@ public final class TreeWriter {
     /// Returns a line for each step that leads to a state of the path, from this index on.
     private List<Line> steps(List<ExplorationNode> path, int from) {
         var lines = new ArrayList<Line>();
-        for (boolean beyond : List.of(false, true)) {
-            var nodes = path.stream().skip(from).filter(it -> it.beyond() == beyond).toList();
+        for (boolean outOfBounds : List.of(false, true)) {
+            var nodes =
+                    path.stream().skip(from).filter(it -> it.outOfBounds() == outOfBounds).toList();
             if (!nodes.isEmpty()) {
                 var trace =
                         new Trace(
                                 nodes.getFirst().parent().orElseThrow().state(),
                                 nodes.stream().flatMap(it -> it.transition().stream()).toList());
-                lines.addAll(Scenario.steps(session.model().instance(beyond), trace));
+                lines.addAll(Scenario.steps(session.model().instance(outOfBounds), trace));
             }
         }
         return lines;
     }
 
     /// Returns an assertion for each claim that is first violated here, without which a replay fails.
-    private List<Line> violations(ExplorationNode node, Set<String> announced) {
-        for (var line : remarks(node)) {
+    private List<Line> violations(ExplorationNode node, Set<String> assertedClaims) {
+        for (var line : annotations(node)) {
             if (line instanceof Line.Check(var _, Assertion.Violates(var claim))) {
-                announced.add(claim);
+                assertedClaims.add(claim);
             }
         }
-        return node.standing().orElseGet(() -> session.standing(node)).broken().stream()
+        return node
+                .claimResults()
+                .orElseGet(() -> session.evaluateClaims(node))
+                .violations()
+                .stream()
                 .map(StateClaims.Violation::property)
-                .filter(announced::add)
+                .filter(assertedClaims::add)
                 .<Line>map(claim -> new Line.Check(0, new Assertion.Violates(claim)))
                 .toList();
     }

@@ -25,47 +25,47 @@ import java.util.stream.Collectors;
 /// Thread-safe.
 public final class ExploredModel {
     /// Searches beyond the checked bounds rarely end, so they stop after this many states.
-    private static final long MAX_STATES_BEYOND = 1_000_000;
+    private static final long MAX_STATES_OUT_OF_BOUNDS = 1_000_000;
 
     private final Instance checked;
-    private final Exploration within;
+    private final Exploration withinBounds;
     private final Supplier<Instance> lifted;
-    private final Supplier<Exploration> outside;
+    private final Supplier<Exploration> beyondBounds;
 
     public ExploredModel(Services.Explore opener, Instance checked, Plan plan) {
         this.checked = checked;
-        within = opener.explore(checked, plan);
+        withinBounds = opener.explore(checked, plan);
         lifted = Suppliers.memoize(() -> LiftedBounds.of(checked));
-        outside = Suppliers.memoize(() -> opener.explore(lifted.get(), limited(plan)));
+        beyondBounds = Suppliers.memoize(() -> opener.explore(lifted.get(), withStateLimit(plan)));
     }
 
     /// Returns the plan for a search that starts beyond the checked bounds.
-    public static Plan limited(Plan plan) {
-        return plan.withMaxStates(Math.min(plan.maxStates(), MAX_STATES_BEYOND));
+    public static Plan withStateLimit(Plan plan) {
+        return plan.withMaxStates(Math.min(plan.maxStates(), MAX_STATES_OUT_OF_BOUNDS));
     }
 
-    public Instance instance(boolean beyond) {
-        return beyond ? lifted.get() : checked;
+    public Instance instance(boolean outOfBounds) {
+        return outOfBounds ? lifted.get() : checked;
     }
 
-    public Exploration exploration(boolean beyond) {
-        return beyond ? outside.get() : within;
+    public Exploration exploration(boolean outOfBounds) {
+        return outOfBounds ? beyondBounds.get() : withinBounds;
     }
 
     /// Returns the enabled steps, starting with those within the checked bounds.
     ///
-    /// @param beyond whether the execution has already left the checked bounds
+    /// @param outOfBounds whether the execution has already left the checked bounds
     @SuppressWarnings("ReferenceEquality")
-    public List<Offer> successors(GlobalState state, boolean beyond) {
+    public List<Offer> successors(GlobalState state, boolean outOfBounds) {
         var offers = new ArrayList<Offer>();
-        exploration(beyond).successors(state).forEach(it -> offers.add(new Offer(it, beyond)));
-        if (!beyond && lifted.get() != checked) {
-            var known =
-                    offers.stream()
-                            .map(it -> identity(it.transition()))
-                            .collect(Collectors.toSet());
+        exploration(outOfBounds)
+                .successors(state)
+                .forEach(it -> offers.add(new Offer(it, outOfBounds)));
+        if (!outOfBounds && lifted.get() != checked) {
+            var knownKeys =
+                    offers.stream().map(it -> stepKey(it.transition())).collect(Collectors.toSet());
             liftedSuccessors(state).stream()
-                    .filter(it -> !known.contains(identity(it)))
+                    .filter(it -> !knownKeys.contains(stepKey(it)))
                     .forEach(it -> offers.add(new Offer(it, true)));
         }
         return offers;
@@ -74,14 +74,14 @@ public final class ExploredModel {
     /// A step that a constraint prunes can fail, which must not end an exploration within the bounds.
     private List<Trace.Transition> liftedSuccessors(GlobalState state) {
         try {
-            return outside.get().successors(state);
+            return beyondBounds.get().successors(state);
         } catch (MistakeException _) {
             return List.of();
         }
     }
 
     /// Identifies a step in both instances. With raised bounds, the same step can have another result.
-    private List<Object> identity(Trace.Transition transition) {
+    private List<Object> stepKey(Trace.Transition transition) {
         var calls = Calls.of(checked);
         var after = transition.after();
         var result =
@@ -97,15 +97,15 @@ public final class ExploredModel {
     }
 
     /// Returns the disabled actions, except those that the offers enable by leaving the bounds.
-    List<Disabled> disabled(GlobalState state, boolean beyond, List<Offer> offers) {
+    List<Disabled> disabled(GlobalState state, boolean outOfBounds, List<Offer> offers) {
         var calls = Calls.of(checked);
         var enabled =
                 offers.stream()
-                        .filter(it -> it.beyond() && !beyond)
+                        .filter(it -> it.outOfBounds() && !outOfBounds)
                         .flatMap(it -> asDisabled(it, "").stream())
                         .map(it -> List.of(it.host(), calls.text(it.action()), it.packet()))
                         .collect(Collectors.toSet());
-        return exploration(beyond).disabled(state).stream()
+        return exploration(outOfBounds).disabled(state).stream()
                 .filter(it ->
                         enabled.isEmpty()
                                 || !enabled.contains(

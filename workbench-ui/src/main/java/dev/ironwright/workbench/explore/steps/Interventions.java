@@ -42,9 +42,9 @@ public record Interventions(Set<HostId> stopped, Set<HostId> isolated, Set<Packe
     }
 
     /// Restores the dropped packets that match.
-    public Interventions restoring(Predicate<Packet<?>> wanted) {
+    public Interventions restoring(Predicate<Packet<?>> filter) {
         return new Interventions(
-                stopped, isolated, Sets.filter(dropped, packet -> !wanted.test(packet)));
+                stopped, isolated, Sets.filter(dropped, packet -> !filter.test(packet)));
     }
 
     /// Returns the interventions after a step. A packet that is sent again is no longer dropped,
@@ -60,7 +60,7 @@ public record Interventions(Set<HostId> stopped, Set<HostId> isolated, Set<Packe
     }
 
     /// Returns why a packet does not reach its destination, if it does not.
-    public Optional<String> obstacle(Packet<?> packet) {
+    public Optional<String> blockReason(Packet<?> packet) {
         if (dropped.contains(packet)) {
             return Optional.of("the packet was dropped");
         }

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 
 /// An enabled step of a manual exploration.
 ///
-/// @param beyond whether the execution is outside the checked bounds after this step
-public record Offer(Trace.Transition transition, boolean beyond) {
+/// @param outOfBounds whether the execution is outside the checked bounds after this step
+public record Offer(Trace.Transition transition, boolean outOfBounds) {
     private static final Pattern TIMER = Pattern.compile("timeout|timesout|expire");
 
     /// Returns the host that acts, crashes, restarts or whose clock ticks.

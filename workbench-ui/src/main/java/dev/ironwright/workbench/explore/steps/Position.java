@@ -11,14 +11,14 @@ import java.util.Set;
 
 /// A point in a manual exploration.
 ///
-/// @param beyond whether the execution has left the checked bounds
-/// @param confined whether steps that leave the checked bounds are withheld
+/// @param outOfBounds whether the execution has left the checked bounds
+/// @param confinedToBounds whether steps that leave the checked bounds are withheld
 /// @param unreceived the packets that no step has received since they were last sent, oldest first
 /// @param lastSent the packets that the last step sent
 public record Position(
         GlobalState state,
-        boolean beyond,
-        boolean confined,
+        boolean outOfBounds,
+        boolean confinedToBounds,
         Interventions interventions,
         List<Packet<?>> unreceived,
         List<Packet<?>> lastSent) {
@@ -27,17 +27,28 @@ public record Position(
     public static Position at(
             Trace trace,
             Instance instance,
-            boolean beyond,
-            boolean confined,
+            boolean outOfBounds,
+            boolean confinedToBounds,
             Interventions interventions) {
         var initial = trace.initial().network().stream().distinct().toList();
-        var at =
+        var position =
                 new Position(
-                        trace.initial(), beyond, confined, Interventions.NONE, initial, initial);
+                        trace.initial(),
+                        outOfBounds,
+                        confinedToBounds,
+                        Interventions.NONE,
+                        initial,
+                        initial);
         for (var transition : trace.transitions()) {
-            at = at.after(new Offer(transition, beyond), instance);
+            position = position.after(new Offer(transition, outOfBounds), instance);
         }
-        return new Position(at.state, beyond, confined, interventions, at.unreceived, at.lastSent);
+        return new Position(
+                position.state,
+                outOfBounds,
+                confinedToBounds,
+                interventions,
+                position.unreceived,
+                position.lastSent);
     }
 
     Position after(Offer offer, Instance instance) {
@@ -52,8 +63,8 @@ public record Position(
         }
         return new Position(
                 next,
-                offer.beyond(),
-                confined,
+                offer.outOfBounds(),
+                confinedToBounds,
                 interventions.after(offer.transition().step()),
                 List.copyOf(packets),
                 offer.sent());

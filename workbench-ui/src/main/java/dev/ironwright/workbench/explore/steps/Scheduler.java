@@ -5,7 +5,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,24 +26,24 @@ public interface Scheduler {
     int MAX_TIMEOUTS = 5;
 
     /// A step of a run, and the result of the claims after it.
-    record Checked(Offer offer, Standing standing) {}
+    record CheckedStep(Offer offer, ClaimResults claimResults) {}
 
     /// Returns the next step, or empty to end the run.
-    Optional<Offer> next(Situation now);
+    Optional<Offer> next(Situation situation);
 
     /// Takes steps until there is no next one, a claim is violated or the run is stopped.
-    default List<Checked> run(Situation start, Control control) {
-        var steps = new ArrayList<Checked>();
-        var now = start;
-        for (var next = next(now); next.isPresent(); next = next(now)) {
-            steps.add(new Checked(next.get(), now.check(next.get())));
-            if (!steps.getLast().standing().broken().isEmpty()
+    default List<CheckedStep> run(Situation start, Control control) {
+        var steps = new ArrayList<CheckedStep>();
+        var situation = start;
+        for (var next = next(situation); next.isPresent(); next = next(situation)) {
+            steps.add(new CheckedStep(next.get(), situation.evaluateClaimsAfter(next.get())));
+            if (!steps.getLast().claimResults().violations().isEmpty()
                     || steps.size() == MAX_STEPS
                     || control.stopped()) {
                 break;
             }
             try {
-                now = now.after(next.get());
+                situation = situation.after(next.get());
             } catch (MistakeException _) {
                 break; // The error is reported when the user arrives in this state.
             }
@@ -55,11 +55,11 @@ public interface Scheduler {
     /// never returns to an earlier state.
     static Scheduler untilQuiet() {
         var seen = new HashSet<Object>();
-        return now -> {
-            seen.add(Offer.observable(now.position().state()));
+        return situation -> {
+            seen.add(Offer.observable(situation.position().state()));
             return Stream.concat(
-                            now.effective().filter(it -> it.received().isEmpty()),
-                            now.inFlight().stream().flatMap(it -> it.deliveries().stream()))
+                            situation.effectiveOffers().filter(it -> it.received().isEmpty()),
+                            situation.inFlight().stream().flatMap(it -> it.deliveries().stream()))
                     .filter(it -> it.trigger() == Trigger.AUTOMATIC)
                     .filter(it -> !seen.contains(Offer.observable(it.transition().after())))
                     .findFirst();
@@ -68,15 +68,15 @@ public interface Scheduler {
 
     /// Like [#untilQuiet], but takes random steps if the model has no automatic action.
     static Scheduler playing(RandomGenerator random) {
-        return now -> {
-            if (now.instance().model().actions().stream()
+        return situation -> {
+            if (situation.instance().model().actions().stream()
                     .anyMatch(it -> Offer.trigger(it.record()) == Trigger.AUTOMATIC)) {
-                return untilQuiet().next(now);
+                return untilQuiet().next(situation);
             }
-            var all = now.effective().toList();
-            return all.isEmpty()
+            var candidates = situation.effectiveOffers().toList();
+            return candidates.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(all.get(random.nextInt(all.size())));
+                    : Optional.of(candidates.get(random.nextInt(candidates.size())));
         };
     }
 
@@ -88,9 +88,9 @@ public interface Scheduler {
                     .filter(flight.packet()::equals)
                     .forEach(packets::add);
         }
-        return now -> {
+        return situation -> {
             var next =
-                    now.inFlight().stream()
+                    situation.inFlight().stream()
                             .filter(it ->
                                     packets.contains(it.packet()) && !it.deliveries().isEmpty())
                             .findFirst();
@@ -103,26 +103,31 @@ public interface Scheduler {
     /// protocols suspect a leader only at the second timeout.
     static Scheduler timingOut(HostId host, Situation start) {
         Function<Situation, List<Offer>> steps =
-                now -> now.effective().filter(it -> it.host().equals(Optional.of(host))).toList();
-        ToLongFunction<Situation> others =
-                now ->
-                        steps.apply(now).stream()
+                situation ->
+                        situation
+                                .effectiveOffers()
+                                .filter(it -> it.host().equals(Optional.of(host)))
+                                .toList();
+        ToLongFunction<Situation> countOtherSteps =
+                situation ->
+                        steps.apply(situation).stream()
                                 .filter(it -> it.trigger() != Trigger.TIMEOUT)
                                 .count();
         var fired = new ArrayList<Offer>();
-        return now -> {
+        return situation -> {
             if (!fired.isEmpty()
                     && (fired.size() == MAX_TIMEOUTS
                             || !fired.getLast().sent().isEmpty()
-                            || others.applyAsLong(now) > others.applyAsLong(start))) {
+                            || countOtherSteps.applyAsLong(situation)
+                                    > countOtherSteps.applyAsLong(start))) {
                 return Optional.empty();
             }
             // A retransmission changes nothing on a duplicating network, but restores dropped
             // packets.
             var next =
                     Stream.concat(
-                                    steps.apply(now).stream(),
-                                    now.offers().stream().filter(it -> !it.sent().isEmpty()))
+                                    steps.apply(situation).stream(),
+                                    situation.offers().stream().filter(it -> !it.sent().isEmpty()))
                             .filter(it ->
                                     it.trigger() == Trigger.TIMEOUT
                                             && it.host().equals(Optional.of(host)))

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,24 +32,24 @@ public final class Situation {
     /// A packet to show between the hosts.
     ///
     /// @param deliveries the offered steps that receive it and have an effect
-    /// @param obstacle why there is no delivery, or an empty string
-    public record Flight(Packet<?> packet, List<Offer> deliveries, String obstacle) {}
+    /// @param blockReason why there is no delivery, or an empty string
+    public record PendingPacket(Packet<?> packet, List<Offer> deliveries, String blockReason) {}
 
     public Situation(ExploredModel model, Position position) {
         this.model = model;
         this.position = position;
-        var all = model.successors(position.state(), position.beyond());
-        var reaching = Suppliers.memoize(this::stepsWithReachingPackets);
+        var all = model.successors(position.state(), position.outOfBounds());
+        var unblockedEffects = Suppliers.memoize(this::effectsWithoutBlockedPackets);
         for (var offer : all) {
-            obstacle(offer, reaching)
+            blockReason(offer, unblockedEffects)
                     .ifPresentOrElse(
                             reason -> withheld.put(offer, reason), () -> offers.add(offer));
         }
     }
 
-    private Optional<String> obstacle(Offer offer, Supplier<Set<Object>> reaching) {
+    private Optional<String> blockReason(Offer offer, Supplier<Set<Object>> unblockedEffects) {
         var step = offer.transition().step();
-        if (position.confined() && offer.beyond()) {
+        if (position.confinedToBounds() && offer.outOfBounds()) {
             return Optional.of("it leaves the checked bounds");
         }
         if (step instanceof Step.Environmental) {
@@ -67,13 +67,13 @@ public final class Situation {
                         .flatMap(packet ->
                                 position
                                         .interventions()
-                                        .obstacle(packet)
+                                        .blockReason(packet)
                                         .filter(_ -> offer.reads(packet, instance()))
                                         .stream())
                         .findFirst();
         // An action over an inbox may not need the packets that are blocked.
-        return blocked.filter(
-                _ -> offer.received().isPresent() || !reaching.get().contains(effect(offer)));
+        return blocked.filter(_ ->
+                offer.received().isPresent() || !unblockedEffects.get().contains(effect(offer)));
     }
 
     private boolean involves(Offer offer, HostId host) {
@@ -86,20 +86,20 @@ public final class Situation {
     }
 
     /// Returns the effects of the steps that are enabled without the blocked packets.
-    private Set<Object> stepsWithReachingPackets() {
+    private Set<Object> effectsWithoutBlockedPackets() {
         var state = position.state();
-        var reaching =
+        var unblocked =
                 state.network().stream()
-                        .filter(it -> position.interventions().obstacle(it).isEmpty())
+                        .filter(it -> position.interventions().blockReason(it).isEmpty())
                         .toList();
-        var without =
+        var filteredState =
                 new GlobalState(
                         state.hosts(),
-                        reaching,
+                        unblocked,
                         state.shared(),
                         state.ghost(),
                         state.environment());
-        return model.successors(without, position.beyond()).stream()
+        return model.successors(filteredState, position.outOfBounds()).stream()
                 .map(Situation::effect)
                 .collect(Collectors.toSet());
     }
@@ -113,7 +113,7 @@ public final class Situation {
     }
 
     public Instance instance() {
-        return model.instance(position.beyond());
+        return model.instance(position.outOfBounds());
     }
 
     /// Returns the steps that the user can take, starting with those within the checked bounds.
@@ -122,7 +122,7 @@ public final class Situation {
     }
 
     /// Returns the offered steps that change the state.
-    public Stream<Offer> effective() {
+    public Stream<Offer> effectiveOffers() {
         return offers.stream().filter(it -> it.changes(position.state()));
     }
 
@@ -132,45 +132,47 @@ public final class Situation {
         withheld.forEach(
                 (offer, reason) -> ExploredModel.asDisabled(offer, reason).ifPresent(all::add));
         var enabled = Stream.concat(offers.stream(), withheld.keySet().stream()).toList();
-        all.addAll(model.disabled(position.state(), position.beyond(), enabled));
+        all.addAll(model.disabled(position.state(), position.outOfBounds(), enabled));
         return all;
     }
 
     /// Returns the packets in flight, oldest first. A duplicating network retains every packet, so
     /// those that were received are omitted, as are older ones whose delivery would have no effect.
-    public List<Flight> inFlight() {
-        var effective = effective().toList();
+    public List<PendingPacket> inFlight() {
+        var effectiveOffers = effectiveOffers().toList();
         var blocked =
                 withheld.keySet().stream().filter(it -> it.changes(position.state())).toList();
-        var flights = new ArrayList<Flight>();
+        var flights = new ArrayList<PendingPacket>();
         for (var packet : position.unreceived()) {
-            var obstacle = position.interventions().obstacle(packet);
+            var blockReason = position.interventions().blockReason(packet);
             var deliveries =
-                    effective.stream()
-                            .filter(it -> obstacle.isEmpty() && it.reads(packet, instance()))
+                    effectiveOffers.stream()
+                            .filter(it -> blockReason.isEmpty() && it.reads(packet, instance()))
                             .toList();
-            var held =
+            var withheldReason =
                     blocked.stream()
                             .filter(it -> it.reads(packet, instance()))
                             .findFirst()
                             .map(withheld::get);
-            boolean matters =
+            boolean relevant =
                     !deliveries.isEmpty()
-                            || held.isPresent()
+                            || withheldReason.isPresent()
                             || position.lastSent().contains(packet)
                             || instance().setup().network().consumes();
-            if (matters && !position.interventions().dropped().contains(packet)) {
+            if (relevant && !position.interventions().dropped().contains(packet)) {
                 var reason =
-                        obstacle.or(() -> held)
+                        blockReason
+                                .or(() -> withheldReason)
                                 .orElse(packet.destination() + " does not act on it now");
-                flights.add(new Flight(packet, deliveries, deliveries.isEmpty() ? reason : ""));
+                flights.add(
+                        new PendingPacket(packet, deliveries, deliveries.isEmpty() ? reason : ""));
             }
         }
         return flights;
     }
 
     /// Returns the model's own step that drops a packet, if there is one.
-    public Optional<Offer> loss(Packet<?> packet) {
+    public Optional<Offer> dropStep(Packet<?> packet) {
         return offers.stream()
                 .filter(it ->
                         it.transition().step() instanceof Step.Drop drop
@@ -183,8 +185,8 @@ public final class Situation {
     }
 
     /// Evaluates the claims after a step.
-    Standing check(Offer offer) {
-        return model.exploration(offer.beyond())
-                .standing(new Trace(position.state(), List.of(offer.transition())));
+    ClaimResults evaluateClaimsAfter(Offer offer) {
+        return model.exploration(offer.outOfBounds())
+                .evaluateClaims(new Trace(position.state(), List.of(offer.transition())));
     }
 }

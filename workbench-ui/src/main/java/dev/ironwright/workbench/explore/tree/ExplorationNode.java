@@ -4,7 +4,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.workbench.explore.steps.Interventions;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,25 +19,25 @@ public final class ExplorationNode {
     private final Optional<Trace.Transition> transition;
     private final GlobalState state;
     private final int depth;
-    private final boolean beyond;
+    private final boolean outOfBounds;
     private Interventions interventions;
     private final List<ExplorationNode> children = new ArrayList<>();
-    private final List<Line> remarks = new ArrayList<>();
-    private final List<String> lost = new ArrayList<>();
-    private Optional<Standing> standing = Optional.empty();
-    private Optional<ExplorationNode> recent = Optional.empty();
+    private final List<Line> annotations = new ArrayList<>();
+    private final List<String> droppedBranches = new ArrayList<>();
+    private Optional<ClaimResults> claimResults = Optional.empty();
+    private Optional<ExplorationNode> recentChild = Optional.empty();
 
     private ExplorationNode(
             Optional<ExplorationNode> parent,
             Optional<Trace.Transition> transition,
             GlobalState state,
-            boolean beyond) {
+            boolean outOfBounds) {
         this.parent = parent;
         this.transition = transition;
         this.state = state;
-        depth = parent.map(before -> before.depth + 1).orElse(0);
-        this.beyond = beyond;
-        interventions = inherited();
+        depth = parent.map(parentNode -> parentNode.depth + 1).orElse(0);
+        this.outOfBounds = outOfBounds;
+        interventions = inheritedInterventions();
     }
 
     static ExplorationNode root(GlobalState state) {
@@ -62,8 +62,8 @@ public final class ExplorationNode {
     }
 
     /// Returns true if a step on the path to this state has left the checked bounds.
-    public boolean beyond() {
-        return beyond;
+    public boolean outOfBounds() {
+        return outOfBounds;
     }
 
     /// Returns the hosts and packets that the user withholds in this state.
@@ -71,13 +71,14 @@ public final class ExplorationNode {
         return interventions;
     }
 
-    public void intervene(Interventions now) {
-        interventions = now;
+    public void setInterventions(Interventions updated) {
+        interventions = updated;
     }
 
     /// Returns the interventions that carry over from the previous state.
-    public Interventions inherited() {
-        return parent.flatMap(before -> transition.map(it -> before.interventions.after(it.step())))
+    public Interventions inheritedInterventions() {
+        return parent.flatMap(parentNode ->
+                        transition.map(it -> parentNode.interventions.after(it.step())))
                 .orElse(Interventions.NONE);
     }
 
@@ -87,34 +88,34 @@ public final class ExplorationNode {
     }
 
     /// Notes to this state, and what a scenario asserts of it.
-    public List<Line> remarks() {
-        return Collections.unmodifiableList(remarks);
+    public List<Line> annotations() {
+        return Collections.unmodifiableList(annotations);
     }
 
     public List<String> notes() {
-        return remarks.stream()
+        return annotations.stream()
                 .filter(Line.Note.class::isInstance)
                 .map(line -> ((Line.Note) line).text())
                 .toList();
     }
 
     /// What was visited from here in an older version of the model and is no longer possible, and why.
-    public List<String> lost() {
-        return Collections.unmodifiableList(lost);
+    public List<String> droppedBranches() {
+        return Collections.unmodifiableList(droppedBranches);
     }
 
-    public void lose(String what) {
-        lost.add(what);
+    public void addDroppedBranch(String description) {
+        droppedBranches.add(description);
     }
 
     /// The claims' results in this state, or empty until evaluated.
-    public Optional<Standing> standing() {
-        return standing;
+    public Optional<ClaimResults> claimResults() {
+        return claimResults;
     }
 
     /// True when a claim is known to be false here.
-    public boolean broken() {
-        return standing.filter(it -> !it.broken().isEmpty()).isPresent();
+    public boolean violatesClaim() {
+        return claimResults.filter(it -> !it.violations().isEmpty()).isPresent();
     }
 
     /// All that claims look at: this state and the step that led to it.
@@ -123,84 +124,84 @@ public final class ExplorationNode {
     }
 
     /// The most recently visited child.
-    public Optional<ExplorationNode> recent() {
-        return recent;
+    public Optional<ExplorationNode> recentChild() {
+        return recentChild;
     }
 
-    public void stand(Standing found) {
-        standing = Optional.of(found);
+    public void setClaimResults(ClaimResults results) {
+        claimResults = Optional.of(results);
     }
 
-    public void remark(Line line) {
-        if (!remarks.contains(line)) {
-            remarks.add(line);
+    public void annotate(Line line) {
+        if (!annotations.contains(line)) {
+            annotations.add(line);
         }
     }
 
-    public void forgetNotes() {
-        remarks.removeIf(Line.Note.class::isInstance);
+    public void clearNotes() {
+        annotations.removeIf(Line.Note.class::isInstance);
     }
 
     /// Returns the child reached by a step, creating it if necessary.
     ExplorationNode child(Trace.Transition step, boolean leavesBounds) {
-        var known = children.stream().filter(each -> each.cameBy(step)).findFirst();
-        return known.orElseGet(() -> {
-            var made =
+        var existing = children.stream().filter(each -> each.isReachedBy(step)).findFirst();
+        return existing.orElseGet(() -> {
+            var created =
                     new ExplorationNode(
                             Optional.of(this),
                             Optional.of(step),
                             step.after(),
-                            beyond || leavesBounds);
-            children.add(made);
-            return made;
+                            outOfBounds || leavesBounds);
+            children.add(created);
+            return created;
         });
     }
 
     /// Takes away what was visited from here by one step.
     ///
     /// @return its place among the others
-    int remove(ExplorationNode child) {
-        int place = children.indexOf(child);
+    int removeChild(ExplorationNode child) {
+        int index = children.indexOf(child);
         children.remove(child);
-        recent = recent.filter(it -> it != child);
-        return place;
+        recentChild = recentChild.filter(it -> it != child);
+        return index;
     }
 
-    void restore(int place, ExplorationNode child, boolean wasRecent) {
-        children.add(place, child);
+    void restoreChild(int index, ExplorationNode child, boolean wasRecent) {
+        children.add(index, child);
         if (wasRecent) {
-            recent = Optional.of(child);
+            recentChild = Optional.of(child);
         }
     }
 
-    private boolean cameBy(Trace.Transition step) {
+    private boolean isReachedBy(Trace.Transition step) {
         return transition.filter(step::equals).isPresent();
     }
 
     /// Marks the path to this node as the most recent one.
-    void take() {
+    void markAsRecentPath() {
         var node = this;
         while (node.parent.isPresent()) {
-            var before = node.parent.get();
-            before.recent = Optional.of(node);
-            node = before;
+            var parentNode = node.parent.get();
+            parentNode.recentChild = Optional.of(node);
+            node = parentNode;
         }
     }
 
     /// This visit and everything that led to it, the initial state first.
-    public List<ExplorationNode> way() {
-        var way = new ArrayList<ExplorationNode>();
-        for (var at = Optional.of(this); at.isPresent(); at = at.get().parent) {
-            way.add(at.get());
+    public List<ExplorationNode> pathFromRoot() {
+        var path = new ArrayList<ExplorationNode>();
+        for (var node = Optional.of(this); node.isPresent(); node = node.get().parent) {
+            path.add(node.get());
         }
-        return way.reversed();
+        return path.reversed();
     }
 
     /// The execution that led here.
     public Trace trace() {
-        var way = way();
+        var path = pathFromRoot();
         return new Trace(
-                way.getFirst().state,
-                way.stream().flatMap(node -> node.transition.stream()).toList());
+                path.getFirst().state,
+                path.stream().flatMap(node -> node.transition.stream()).toList());
     }
 }

@@ -5,29 +5,29 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.run.Subject;
-import dev.ironwright.workbench.services.Exploration.Standing;
+import dev.ironwright.workbench.services.Exploration.ClaimResults;
 
 import java.util.List;
 
 /// One interactive exploration: the model instance, its initial states and the visited states.
 public record ExplorationSession(
-        Subject subject, ExploredModel model, List<GlobalState> initial, ExplorationTree visits) {
+        Subject subject, ExploredModel model, List<GlobalState> initial, ExplorationTree tree) {
 
     public ExplorationSession {
         initial = List.copyOf(initial);
     }
 
     /// Evaluates the claims in a visited state. Runs model code.
-    public Standing standing(ExplorationNode node) {
-        return model.exploration(node.beyond()).standing(node.lastStep());
+    public ClaimResults evaluateClaims(ExplorationNode node) {
+        return model.exploration(node.outOfBounds()).evaluateClaims(node.lastStep());
     }
 
     /// Returns the subject of a search from the current state, with the bounds that apply there.
     public Subject searchFromCurrent(Plan plan) {
-        var here = visits.current();
+        var current = tree.current();
         var loaded = subject.model();
-        var named =
-                here.beyond()
+        var labelledModel =
+                current.outOfBounds()
                         ? new Loaded(
                                 loaded.name() + " (outside its bounds)",
                                 loaded.model(),
@@ -35,18 +35,25 @@ public record ExplorationSession(
                                 loaded.variant(),
                                 loaded.warnings())
                         : loaded;
-        return new Subject(subject.spec(), named, model.instance(here.beyond()), plan, "")
-                .onward(here.trace(), here.beyond() ? ExploredModel.limited(plan) : plan);
+        return new Subject(
+                        subject.spec(),
+                        labelledModel,
+                        model.instance(current.outOfBounds()),
+                        plan,
+                        "")
+                .continuingFrom(
+                        current.trace(),
+                        current.outOfBounds() ? ExploredModel.withStateLimit(plan) : plan);
     }
 
     /// Returns true if the traces of a search belong in this tree.
     public boolean includes(Subject search) {
         return subject.equals(search)
                 || subject.model().model().equals(search.model().model())
-                        && search.after().filter(visits::contains).isPresent();
+                        && search.prefix().filter(tree::contains).isPresent();
     }
 
-    public boolean is(ExplorationSession other) {
-        return visits == other.visits;
+    public boolean hasSameTree(ExplorationSession other) {
+        return tree == other.tree;
     }
 }

@@ -33,8 +33,8 @@ public final class ExplorationTree {
 
     /// Returns the path to the current node, extended by the most recently visited descendants.
     public List<ExplorationNode> path() {
-        var path = new ArrayList<>(current.way());
-        for (var next = current.recent(); next.isPresent(); next = next.get().recent()) {
+        var path = new ArrayList<>(current.pathFromRoot());
+        for (var next = current.recentChild(); next.isPresent(); next = next.get().recentChild()) {
             path.add(next.get());
         }
         return path;
@@ -42,59 +42,59 @@ public final class ExplorationTree {
 
     /// Returns the number of nodes.
     public int count() {
-        return all().size();
+        return nodes().size();
     }
 
     /// Every visit, each after the one that led to it.
-    public List<ExplorationNode> all() {
-        var all = new ArrayList<>(roots);
-        for (int i = 0; i < all.size(); i++) {
-            all.addAll(all.get(i).children());
+    public List<ExplorationNode> nodes() {
+        var nodes = new ArrayList<>(roots);
+        for (int i = 0; i < nodes.size(); i++) {
+            nodes.addAll(nodes.get(i).children());
         }
-        return all;
+        return nodes;
     }
 
-    public void go(ExplorationNode node) {
-        node.take();
+    public void moveTo(ExplorationNode node) {
+        node.markAsRecentPath();
         current = node;
     }
 
     public void step(Offer step) {
-        go(current.child(step.transition(), step.beyond()));
-        current.intervene(current.inherited());
+        moveTo(current.child(step.transition(), step.outOfBounds()));
+        current.setInterventions(current.inheritedInterventions());
     }
 
     /// Returns true if every state of the trace has been visited.
     boolean contains(Trace trace) {
-        return all().stream()
+        return nodes().stream()
                 .anyMatch(node ->
                         node.depth() == trace.transitions().size() && node.trace().equals(trace));
     }
 
     public void back() {
-        current.parent().ifPresent(this::go);
+        current.parent().ifPresent(this::moveTo);
     }
 
     public void forward() {
-        current.recent().ifPresent(this::go);
+        current.recentChild().ifPresent(this::moveTo);
     }
 
     /// A removed subtree and its former position, retained for undo.
     public record Removed(
-            ExplorationTree from,
+            ExplorationTree tree,
             ExplorationNode parent,
             ExplorationNode branch,
-            int place,
+            int index,
             boolean wasRecent)
             implements Explorations.Edit {
         @Override
         public void undo() {
-            parent.restore(place, branch, wasRecent);
+            parent.restoreChild(index, branch, wasRecent);
         }
 
         @Override
         public void redo() {
-            from.remove(branch);
+            tree.remove(branch);
         }
     }
 
@@ -104,17 +104,17 @@ public final class ExplorationTree {
     public Optional<Removed> remove(ExplorationNode branch) {
         return branch.parent()
                 .map(parent -> {
-                    if (current.way().contains(branch)) {
-                        go(parent);
+                    if (current.pathFromRoot().contains(branch)) {
+                        moveTo(parent);
                     }
-                    boolean recent = parent.recent().filter(it -> it == branch).isPresent();
-                    return new Removed(this, parent, branch, parent.remove(branch), recent);
+                    boolean wasRecent = parent.recentChild().filter(it -> it == branch).isPresent();
+                    return new Removed(this, parent, branch, parent.removeChild(branch), wasRecent);
                 });
     }
 
     /// Moves to an initial state, adding it as a root if necessary.
-    public void begin(GlobalState initial) {
-        go(
+    public void moveToRoot(GlobalState initial) {
+        moveTo(
                 roots.stream()
                         .filter(root -> root.state().equals(initial))
                         .findFirst()
@@ -126,21 +126,21 @@ public final class ExplorationTree {
     }
 
     /// Adds a trace to the tree, moves to its start and returns its nodes.
-    public List<ExplorationNode> follow(Trace trace) {
-        return follow(trace, Integer.MAX_VALUE);
+    public List<ExplorationNode> addTrace(Trace trace) {
+        return addTrace(trace, Integer.MAX_VALUE);
     }
 
-    /// Like [#follow(Trace)], for a trace that leaves the checked bounds after some steps.
-    public List<ExplorationNode> follow(Trace trace, int stepsWithinBounds) {
-        begin(trace.initial());
-        var way = new ArrayList<ExplorationNode>();
-        var at = current;
-        way.add(at);
+    /// Like [#addTrace(Trace)], for a trace that leaves the checked bounds after some steps.
+    public List<ExplorationNode> addTrace(Trace trace, int stepsWithinBounds) {
+        moveToRoot(trace.initial());
+        var nodes = new ArrayList<ExplorationNode>();
+        var node = current;
+        nodes.add(node);
         for (var step : trace.transitions()) {
-            at = at.child(step, at.depth() >= stepsWithinBounds);
-            way.add(at);
+            node = node.child(step, node.depth() >= stepsWithinBounds);
+            nodes.add(node);
         }
-        at.take();
-        return way;
+        node.markAsRecentPath();
+        return nodes;
     }
 }

@@ -13,9 +13,9 @@ import java.util.Optional;
 public final class Explorations {
 
     /// An exploration and a position in its tree.
-    public record Place(ExplorationSession session, ExplorationNode visit) {
-        private boolean is(Place other) {
-            return visit == other.visit;
+    public record Location(ExplorationSession session, ExplorationNode node) {
+        private boolean hasSameNode(Location other) {
+            return node == other.node;
         }
     }
 
@@ -27,126 +27,135 @@ public final class Explorations {
     }
 
     /// A change to the interventions in a state.
-    public record Intervention(ExplorationNode visit, Interventions before, Interventions after)
+    public record Intervention(ExplorationNode node, Interventions before, Interventions after)
             implements Edit {
         @Override
         public void undo() {
-            visit.intervene(before);
+            node.setInterventions(before);
         }
 
         @Override
         public void redo() {
-            visit.intervene(after);
+            node.setInterventions(after);
         }
     }
 
-    private record Change(Place from, Place to, Optional<Edit> edit) {
+    private record Change(Location from, Location to, Optional<Edit> edit) {
         private boolean isStep() {
-            var parent = to.visit().parent();
-            return edit.isEmpty() && parent.filter(it -> it == from.visit()).isPresent();
+            var parent = to.node().parent();
+            return edit.isEmpty() && parent.filter(it -> it == from.node()).isPresent();
         }
     }
 
-    private final Deque<Change> done = new ArrayDeque<>();
-    private final Deque<Change> undone = new ArrayDeque<>();
-    private final List<ExplorationSession> all = new ArrayList<>();
-    private Optional<Place> here = Optional.empty();
-    private Optional<Place> left = Optional.empty();
+    private final Deque<Change> undoStack = new ArrayDeque<>();
+    private final Deque<Change> redoStack = new ArrayDeque<>();
+    private final List<ExplorationSession> sessions = new ArrayList<>();
+    private Optional<Location> current = Optional.empty();
+    private Optional<Location> previousExploration = Optional.empty();
 
     /// Notes where one stands. Stepping back undoes a step.
-    public void stand(Place now) {
-        var before = here.filter(it -> !it.is(now));
-        here = Optional.of(now);
-        left = before.filter(it -> !it.session().is(now.session()) && worthKeeping(it.session()));
-        if (all.stream().noneMatch(now.session()::is)) {
-            all.add(now.session());
+    public void recordMove(Location location) {
+        var before = current.filter(it -> !it.hasSameNode(location));
+        current = Optional.of(location);
+        previousExploration =
+                before.filter(it ->
+                        !it.session().hasSameTree(location.session())
+                                && worthKeeping(it.session()));
+        if (sessions.stream().noneMatch(location.session()::hasSameTree)) {
+            sessions.add(location.session());
         }
-        all.removeIf(each -> !each.is(now.session()) && !worthKeeping(each));
+        sessions.removeIf(each -> !each.hasSameTree(location.session()) && !worthKeeping(each));
         before.ifPresent(from -> {
-            if (reverts(done, from, now)) {
-                undone.push(done.pop());
-            } else if (repeats(undone, from, now)) {
-                done.push(undone.pop());
+            if (revertsLastStep(undoStack, from, location)) {
+                redoStack.push(undoStack.pop());
+            } else if (repeatsLastStep(redoStack, from, location)) {
+                undoStack.push(redoStack.pop());
             } else {
-                done.push(new Change(from, now, Optional.empty()));
-                undone.clear();
+                undoStack.push(new Change(from, location, Optional.empty()));
+                redoStack.clear();
             }
         });
     }
 
     /// True when the last change was a step, and one has stepped back before it.
-    private static boolean reverts(Deque<Change> changes, Place from, Place to) {
+    private static boolean revertsLastStep(Deque<Change> changes, Location from, Location to) {
         return changes.stream()
                 .limit(1)
-                .anyMatch(last -> last.isStep() && last.from().is(to) && last.to().is(from));
+                .anyMatch(last ->
+                        last.isStep()
+                                && last.from().hasSameNode(to)
+                                && last.to().hasSameNode(from));
     }
 
-    private static boolean repeats(Deque<Change> changes, Place from, Place to) {
+    private static boolean repeatsLastStep(Deque<Change> changes, Location from, Location to) {
         return changes.stream()
                 .limit(1)
-                .anyMatch(last -> last.isStep() && last.from().is(from) && last.to().is(to));
+                .anyMatch(last ->
+                        last.isStep()
+                                && last.from().hasSameNode(from)
+                                && last.to().hasSameNode(to));
     }
 
     private static boolean worthKeeping(ExplorationSession session) {
-        var all = session.visits().all();
-        return all.size() > 1
-                || all.stream()
+        var nodes = session.tree().nodes();
+        return nodes.size() > 1
+                || nodes.stream()
                         .anyMatch(node ->
                                 !node.notes().isEmpty()
                                         || !node.interventions().equals(Interventions.NONE));
     }
 
     /// Records an edit, and the position after it.
-    public void edited(Edit edit, Place now) {
-        here.ifPresent(from -> done.push(new Change(from, now, Optional.of(edit))));
-        undone.clear();
-        here = Optional.of(now);
+    public void recordEdit(Edit edit, Location location) {
+        current.ifPresent(from -> undoStack.push(new Change(from, location, Optional.of(edit))));
+        redoStack.clear();
+        current = Optional.of(location);
     }
 
     /// Where one stood before the last change; empty when there is none to undo.
-    public Optional<Place> undo() {
-        var last = Optional.ofNullable(done.poll());
+    public Optional<Location> undo() {
+        var last = Optional.ofNullable(undoStack.poll());
         last.ifPresent(change -> {
-            undone.push(change);
+            redoStack.push(change);
             change.edit().ifPresent(Edit::undo);
-            here = Optional.of(change.from());
+            current = Optional.of(change.from());
         });
         return last.map(Change::from);
     }
 
     /// Where one stood before the last change was undone; empty when none was.
-    public Optional<Place> redo() {
-        var last = Optional.ofNullable(undone.poll());
+    public Optional<Location> redo() {
+        var last = Optional.ofNullable(redoStack.poll());
         last.ifPresent(change -> {
-            done.push(change);
+            undoStack.push(change);
             change.edit().ifPresent(Edit::redo);
-            here = Optional.of(change.to());
+            current = Optional.of(change.to());
         });
         return last.map(Change::to);
     }
 
     public boolean canUndo() {
-        return !done.isEmpty();
+        return !undoStack.isEmpty();
     }
 
     public boolean canRedo() {
-        return !undone.isEmpty();
+        return !redoStack.isEmpty();
     }
 
     /// Where one stands, or stood before something was begun that failed.
-    public Optional<Place> here() {
-        return here;
+    public Optional<Location> current() {
+        return current;
     }
 
     /// Where one stood in another exploration just before; empty once one has gone on.
-    public Optional<Place> left() {
-        return left;
+    public Optional<Location> previousExploration() {
+        return previousExploration;
     }
 
     /// Every exploration in which something was visited, the newest first, each with where one stood.
-    public List<Place> all() {
-        return all.reversed().stream()
-                .map(each -> new Place(each, each.visits().current()))
+    public List<Location> locations() {
+        return sessions.reversed().stream()
+                .map(each -> new Location(each, each.tree().current()))
                 .toList();
     }
 }

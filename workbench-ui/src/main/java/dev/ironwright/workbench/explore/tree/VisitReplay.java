@@ -27,38 +27,38 @@ import java.util.stream.Collectors;
 /// enabled. Values are compared structurally because each model version has its own classes.
 public final class VisitReplay {
 
-    private final Instance old;
-    private final Instance next;
+    private final Instance oldInstance;
+    private final Instance newInstance;
     private final ExploredModel model;
-    private final Map<ExplorationNode, ExplorationNode> followed = new HashMap<>();
+    private final Map<ExplorationNode, ExplorationNode> newNodeByOld = new HashMap<>();
 
     public VisitReplay(Instance old, ExploredModel model) {
-        this.old = old;
+        this.oldInstance = old;
         this.model = model;
-        next = model.instance(false);
+        newInstance = model.instance(false);
     }
 
     /// The same visits, standing on the same one or, where it is no longer reached, on the last before it.
     ///
     /// @param initial the initial states of the new version; at least one
-    public ExplorationTree replay(ExplorationTree visits, List<GlobalState> initial) {
-        var tree = new ExplorationTree(nearest(visits.roots().getFirst().state(), initial));
-        for (var root : visits.roots()) {
-            tree.begin(nearest(root.state(), initial));
-            follow(root, tree.current());
+    public ExplorationTree replay(ExplorationTree oldTree, List<GlobalState> initial) {
+        var tree = new ExplorationTree(closestState(oldTree.roots().getFirst().state(), initial));
+        for (var root : oldTree.roots()) {
+            tree.moveToRoot(closestState(root.state(), initial));
+            replaySubtree(root, tree.current());
         }
-        var here = visits.current().way().reversed().stream().map(followed::get);
-        tree.go(here.filter(Objects::nonNull).findFirst().orElse(tree.current()));
+        var ancestors = oldTree.current().pathFromRoot().reversed().stream().map(newNodeByOld::get);
+        tree.moveTo(ancestors.filter(Objects::nonNull).findFirst().orElse(tree.current()));
         return tree;
     }
 
-    private void follow(ExplorationNode from, ExplorationNode to) {
-        followed.put(from, to);
-        from.remarks().forEach(to::remark);
+    private void replaySubtree(ExplorationNode from, ExplorationNode to) {
+        newNodeByOld.put(from, to);
+        from.annotations().forEach(to::annotate);
         var withheld = from.interventions();
-        var hosts = Set.copyOf(next.hosts());
+        var hosts = Set.copyOf(newInstance.hosts());
         var dropped = withheld.dropped().stream().map(Trees::of).toList();
-        to.intervene(
+        to.setInterventions(
                 new Interventions(
                         Sets.intersection(withheld.stopped(), hosts),
                         Sets.intersection(withheld.isolated(), hosts),
@@ -67,66 +67,69 @@ public final class VisitReplay {
                                 packet -> dropped.contains(Trees.of(packet)))));
         for (var child : from.children()) {
             var step = child.transition().orElseThrow();
-            var event = Event.of(step.step(), old);
-            var same =
-                    model.successors(to.state(), to.beyond()).stream()
-                            .filter(each -> alike(event, Event.of(each.transition().step(), next)))
+            var event = Event.of(step.step(), oldInstance);
+            var match =
+                    model.successors(to.state(), to.outOfBounds()).stream()
+                            .filter(each ->
+                                    isSameStep(
+                                            event, Event.of(each.transition().step(), newInstance)))
                             .min(Comparator.comparingInt(it -> distance(step, it.transition())));
-            same.ifPresentOrElse(
-                    it -> follow(child, to.child(it.transition(), it.beyond())),
-                    () -> to.lose(lost(event, to, child)));
+            match.ifPresentOrElse(
+                    it -> replaySubtree(child, to.child(it.transition(), it.outOfBounds())),
+                    () -> to.addDroppedBranch(describeDroppedBranch(event, to, child)));
         }
     }
 
     /// What a step sends may have changed.
-    private static boolean alike(Event old, Event now) {
+    private static boolean isSameStep(Event old, Event replayed) {
         return old instanceof Event.Taken(var host, var action, var values, var received, var _)
-                        && now
+                        && replayed
                                 instanceof
                                 Event.Taken(
-                                        var itsHost,
-                                        var itsAction,
-                                        var itsValues,
-                                        var itsReceived,
+                                        var newHost,
+                                        var newAction,
+                                        var newValues,
+                                        var newReceived,
                                         var _)
-                ? host.equals(itsHost)
-                        && action.equals(itsAction)
-                        && values.equals(itsValues)
-                        && received.equals(itsReceived)
-                : old.equals(now);
+                ? host.equals(newHost)
+                        && action.equals(newAction)
+                        && values.equals(newValues)
+                        && received.equals(newReceived)
+                : old.equals(replayed);
     }
 
-    private int distance(Transition before, Transition now) {
-        return distance(before.after(), now.after());
+    private int distance(Transition before, Transition replayed) {
+        return distance(before.after(), replayed.after());
     }
 
-    private int distance(GlobalState before, GlobalState now) {
+    private int distance(GlobalState before, GlobalState replayed) {
         return StateChange.between(
-                        Snapshot.of(before, old.setup().network()),
-                        Snapshot.of(now, next.setup().network()))
+                        Snapshot.of(before, oldInstance.setup().network()),
+                        Snapshot.of(replayed, newInstance.setup().network()))
                 .size();
     }
 
-    private GlobalState nearest(GlobalState state, List<GlobalState> among) {
-        return among.stream()
+    private GlobalState closestState(GlobalState state, List<GlobalState> candidates) {
+        return candidates.stream()
                 .min(Comparator.comparingInt(each -> distance(state, each)))
                 .orElseThrow();
     }
 
-    private String lost(Event event, ExplorationNode at, ExplorationNode child) {
-        long after = count(child) - 1;
+    private String describeDroppedBranch(
+            Event event, ExplorationNode parent, ExplorationNode child) {
+        long omitted = subtreeSize(child) - 1;
         return "%s is no longer possible: %s%s"
                 .formatted(
                         event.words(),
-                        why(event, at.state(), at.beyond()),
-                        after == 0 ? "" : " (later states omitted: %,d)".formatted(after));
+                        whyDisabled(event, parent.state(), parent.outOfBounds()),
+                        omitted == 0 ? "" : " (later states omitted: %,d)".formatted(omitted));
     }
 
-    private String why(Event event, GlobalState state, boolean beyond) {
+    private String whyDisabled(Event event, GlobalState state, boolean outOfBounds) {
         if (!(event instanceof Event.Taken(var host, var action, var _, var received, var _))) {
             return "the step is disabled in the edited model";
         }
-        if (next.model().actions().stream().noneMatch(type -> type.name().equals(action))) {
+        if (newInstance.model().actions().stream().noneMatch(type -> type.name().equals(action))) {
             return "the action no longer exists";
         }
         var packets = state.network().stream().map(Trees::of).toList();
@@ -134,24 +137,24 @@ public final class VisitReplay {
             return "its packet is not in the network";
         }
         var reasons =
-                model.exploration(beyond).disabled(state).stream()
+                model.exploration(outOfBounds).disabled(state).stream()
                         .filter(each -> each.host().map(Object::toString).equals(host))
                         .filter(each -> each.action().getClass().getSimpleName().equals(action))
-                        .filter(each -> concerns(each, received))
+                        .filter(each -> concernsPacket(each, received))
                         .map(Disabled::reason)
                         .distinct()
                         .collect(Collectors.joining("; "));
         return reasons.isEmpty() ? "the action's parameters have changed" : reasons;
     }
 
-    private static boolean concerns(Disabled disabled, Optional<Tree> received) {
+    private static boolean concernsPacket(Disabled disabled, Optional<Tree> received) {
         return received.isEmpty()
                 || disabled.packet().isEmpty()
                 || disabled.packet().map(Trees::of).equals(received);
     }
 
     /// How much was visited from a visit on, with itself.
-    private static long count(ExplorationNode from) {
-        return 1 + from.children().stream().mapToLong(VisitReplay::count).sum();
+    private static long subtreeSize(ExplorationNode from) {
+        return 1 + from.children().stream().mapToLong(VisitReplay::subtreeSize).sum();
     }
 }

@@ -4,8 +4,8 @@ import dev.ironwright.invariants.liveness.ChainPosition;
 import dev.ironwright.invariants.liveness.HelpfulStepStatus;
 import dev.ironwright.workbench.controls.EmptyPane;
 import dev.ironwright.workbench.theme.Icons;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel.Answer;
-import dev.ironwright.workbench.trace.detail.ChainsViewModel.Standing;
+import dev.ironwright.workbench.trace.detail.ChainsViewModel.ChainState;
+import dev.ironwright.workbench.trace.detail.ChainsViewModel.Status;
 
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -31,103 +31,111 @@ public final class ChainsView extends StackPane {
         cards.getStyleClass().add("cards");
         scroll.setFitToWidth(true);
         scroll.getStyleClass().add("cards-scroll");
-        model.answerProperty().subscribe(this::show);
+        model.statusProperty().subscribe(this::show);
     }
 
-    private void show(Answer answer) {
+    private void show(Status status) {
         getChildren()
                 .setAll(
-                        switch (answer) {
-                            case Answer.Nothing(boolean unshown) ->
-                                    new EmptyPane(Feather.LINK, "No proof chain", nothing(unshown));
-                            case Answer.Waiting _ -> new Label("Evaluating proof chains…");
-                            case Answer.Refused(var reason) ->
+                        switch (status) {
+                            case Status.Nothing(boolean noTrace) ->
+                                    new EmptyPane(
+                                            Feather.LINK, "No proof chain", emptyHint(noTrace));
+                            case Status.Waiting _ -> new Label("Evaluating proof chains…");
+                            case Status.Failed(var reason) ->
                                     new EmptyPane(
                                             Feather.ALERT_TRIANGLE, "Evaluation failed", reason);
-                            case Answer.Known(var standings) -> filled(standings);
+                            case Status.Result(var chains) -> showCards(chains);
                         });
     }
 
-    private static String nothing(boolean unshown) {
-        return unshown
+    private static String emptyHint(boolean noTrace) {
+        return noTrace
                 ? "Select a step to see the current link of each liveness proof chain"
                         + " and the action that it waits for."
                 : "A proof chain splits a liveness argument into steps. This model has"
                         + " none within these bounds.";
     }
 
-    private ScrollPane filled(List<Standing> standings) {
-        double place = scroll.getVvalue();
-        cards.getChildren().setAll(standings.stream().map(ChainsView::card).toList());
-        scroll.setVvalue(place);
+    private ScrollPane showCards(List<ChainState> chains) {
+        double scrollPosition = scroll.getVvalue();
+        cards.getChildren().setAll(chains.stream().map(ChainsView::card).toList());
+        scroll.setVvalue(scrollPosition);
         return scroll;
     }
 
-    private static VBox card(Standing standing) {
-        var name = label(standing.chain(), "card-name");
+    private static VBox card(ChainState chain) {
+        var name = label(chain.chain(), "card-name");
         var box = new VBox(4, name);
-        if (!standing.tuple().isEmpty()) {
-            box.getChildren().add(label(standing.tuple(), "chain-tuple"));
+        if (!chain.tuple().isEmpty()) {
+            box.getChildren().add(label(chain.tuple(), "chain-tuple"));
         }
-        switch (standing.where()) {
+        switch (chain.position()) {
             case ChainPosition.Outside() -> {
                 box.getChildren()
                         .add(label("No link of the chain applies to this state.", "quiet"));
                 box.getStyleClass().addAll("card", "card-same");
             }
-            case ChainPosition.InLink(int at, var _, var waiting) -> {
-                links(box, standing.links(), at, waiting(waiting));
+            case ChainPosition.InLink(int currentLink, var _, var helpfulStep) -> {
+                addLinks(box, chain.links(), currentLink, helpfulStepDetails(helpfulStep));
                 box.getStyleClass().addAll("card", "card-changed");
             }
             case ChainPosition.Reached() -> {
-                links(box, standing.links(), standing.links().size(), new VBox());
+                addLinks(box, chain.links(), chain.links().size(), new VBox());
                 box.getChildren()
-                        .add(sign(Feather.FLAG, "icon-good", "Target reached.", "chain-now"));
+                        .add(iconRow(Feather.FLAG, "icon-good", "Target reached.", "chain-now"));
                 box.getStyleClass().addAll("card", "card-same");
             }
         }
         return box;
     }
 
-    /// @param here what to say of the link that the state is in
-    private static void links(VBox box, List<String> links, int at, Node here) {
+    /// @param currentDetails what to say of the link that the state is in
+    private static void addLinks(
+            VBox box, List<String> links, int currentLink, Node currentDetails) {
         for (int i = 0; i < links.size(); i++) {
             var name = (i + 1) + "  " + links.get(i);
-            if (i < at) {
-                box.getChildren().add(sign(Feather.CHECK, "icon-good", name, "chain-past"));
-            } else if (i == at) {
-                box.getChildren().add(sign(Feather.ARROW_RIGHT, "icon-here", name, "chain-now"));
-                box.getChildren().add(here);
+            if (i < currentLink) {
+                box.getChildren().add(iconRow(Feather.CHECK, "icon-good", name, "chain-past"));
+            } else if (i == currentLink) {
+                box.getChildren().add(iconRow(Feather.ARROW_RIGHT, "icon-here", name, "chain-now"));
+                box.getChildren().add(currentDetails);
             } else {
-                box.getChildren().add(sign(Feather.CIRCLE, "icon-later", name, "chain-later"));
+                box.getChildren().add(iconRow(Feather.CIRCLE, "icon-later", name, "chain-later"));
             }
         }
     }
 
-    private static VBox waiting(HelpfulStepStatus waiting) {
-        var lines = new VBox(2, label("waits for " + waiting.step(), "chain-step"));
-        waiting.fairness()
+    private static VBox helpfulStepDetails(HelpfulStepStatus helpfulStep) {
+        var lines = new VBox(2, label("waits for " + helpfulStep.step(), "chain-step"));
+        helpfulStep
+                .fairness()
                 .ifPresentOrElse(
-                        by -> lines.getChildren().add(label("guaranteed by " + by, "quiet")),
+                        assumption ->
+                                lines.getChildren()
+                                        .add(label("guaranteed by " + assumption, "quiet")),
                         () ->
                                 lines.getChildren()
                                         .add(
                                                 label(
                                                         "no fairness assumption covers this step",
                                                         "chain-unfair")));
-        if (waiting.enabled()) {
+        if (helpfulStep.enabled()) {
             lines.getChildren().add(label("enabled now", "quiet"));
         } else {
-            var why = String.join("; ", waiting.reasons());
+            var reason = String.join("; ", helpfulStep.reasons());
             lines.getChildren()
-                    .add(label("not enabled yet" + (why.isEmpty() ? "" : ": " + why), "quiet"));
+                    .add(
+                            label(
+                                    "not enabled yet" + (reason.isEmpty() ? "" : ": " + reason),
+                                    "quiet"));
         }
         lines.getStyleClass().add("chain-waiting");
         return lines;
     }
 
-    private static HBox sign(Feather icon, String look, String text, String styleClass) {
-        var holder = new StackPane(Icons.of(icon, look));
+    private static HBox iconRow(Feather icon, String iconClass, String text, String styleClass) {
+        var holder = new StackPane(Icons.of(icon, iconClass));
         holder.setMinSize(16, 16);
         holder.setMaxHeight(USE_PREF_SIZE);
         var label = label(text, styleClass);

@@ -23,101 +23,102 @@ public final class ChainsViewModel {
     /// The selected state's position in one instance of a proof chain.
     ///
     /// @param tuple the chain's arguments, formatted for display
-    public record Standing(String chain, String tuple, List<String> links, ChainPosition where) {}
+    public record ChainState(
+            String chain, String tuple, List<String> links, ChainPosition position) {}
 
     /// The status or result of evaluating the proof chains.
-    public sealed interface Answer {
+    public sealed interface Status {
 
         /// No trace is displayed, or its model has no proof chains within the current bounds.
-        record Nothing(boolean unshown) implements Answer {}
+        record Nothing(boolean noTrace) implements Status {}
 
-        record Waiting() implements Answer {}
+        record Waiting() implements Status {}
 
-        record Known(List<Standing> standings) implements Answer {}
+        record Result(List<ChainState> chains) implements Status {}
 
-        record Refused(String reason) implements Answer {}
+        record Failed(String reason) implements Status {}
     }
 
-    private record Question(Instance instance, List<GlobalState> states) {}
+    private record Request(Instance instance, List<GlobalState> states) {}
 
     private final BackgroundJob<Void> job;
-    private final ReadOnlyObjectWrapper<Answer> answer =
-            new ReadOnlyObjectWrapper<>(new Answer.Nothing(true));
-    private Optional<Question> question = Optional.empty();
+    private final ReadOnlyObjectWrapper<Status> status =
+            new ReadOnlyObjectWrapper<>(new Status.Nothing(true));
+    private Optional<Request> request = Optional.empty();
     private boolean started;
-    private List<ChainHistory> courses = List.of();
+    private List<ChainHistory> histories = List.of();
     private int selected;
-    private boolean watched;
+    private boolean visible;
 
     public ChainsViewModel(Threads threads) {
         job = new BackgroundJob<>(threads);
     }
 
-    public ReadOnlyObjectProperty<Answer> answerProperty() {
-        return answer.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Status> statusProperty() {
+        return status.getReadOnlyProperty();
     }
 
     /// Records whether the view is visible.
-    public void watch(boolean looking) {
-        watched = looking;
-        ask();
+    public void setVisible(boolean isVisible) {
+        visible = isVisible;
+        evaluateIfVisible();
     }
 
     public void show(Instance instance, List<GlobalState> states, int state) {
-        forget();
+        reset();
         selected = state;
         if (instance.model().claims().stream().noneMatch(claim -> claim.is(Chain.class))) {
-            answer.set(new Answer.Nothing(false));
+            status.set(new Status.Nothing(false));
             return;
         }
-        question = Optional.of(new Question(instance, List.copyOf(states)));
-        answer.set(new Answer.Waiting());
-        ask();
+        request = Optional.of(new Request(instance, List.copyOf(states)));
+        status.set(new Status.Waiting());
+        evaluateIfVisible();
     }
 
     public void select(int state) {
         selected = state;
-        if (answer.get() instanceof Answer.Known) {
-            tell();
+        if (status.get() instanceof Status.Result) {
+            publishResult();
         }
     }
 
     public void clear() {
-        forget();
-        answer.set(new Answer.Nothing(true));
+        reset();
+        status.set(new Status.Nothing(true));
     }
 
-    private void forget() {
-        question = Optional.empty();
+    private void reset() {
+        request = Optional.empty();
         started = false;
-        job.drop();
-        courses = List.of();
+        job.discard();
+        histories = List.of();
     }
 
-    private void ask() {
-        if (!watched || question.isEmpty() || started) {
+    private void evaluateIfVisible() {
+        if (!visible || request.isEmpty() || started) {
             return;
         }
         started = true;
-        var query = question.get();
+        var query = request.get();
         job.start(
                 () -> new ChainProgress(query.instance()).along(query.states()),
                 found -> {
-                    courses = found;
-                    tell();
+                    histories = found;
+                    publishResult();
                 },
-                thrown -> answer.set(new Answer.Refused(String.valueOf(thrown.getMessage()))));
+                thrown -> status.set(new Status.Failed(String.valueOf(thrown.getMessage()))));
     }
 
-    private void tell() {
-        var about = question.orElseThrow();
-        var calls = Calls.of(about.instance());
-        int state = Math.min(selected, about.states().size() - 1);
-        answer.set(
-                new Answer.Known(
-                        courses.stream()
+    private void publishResult() {
+        var current = request.orElseThrow();
+        var calls = Calls.of(current.instance());
+        int state = Math.min(selected, current.states().size() - 1);
+        status.set(
+                new Status.Result(
+                        histories.stream()
                                 .map(history ->
-                                        new Standing(
+                                        new ChainState(
                                                 history.claim(),
                                                 String.join(", ", calls.names(history.tuple())),
                                                 history.links(),

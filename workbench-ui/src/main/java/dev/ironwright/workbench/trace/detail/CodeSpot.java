@@ -6,8 +6,8 @@ import dev.ironwright.protocols.loader.Span;
 public sealed interface CodeSpot {
 
     /// The source lines of the named action or method.
-    record Here(String name, Span span) implements CodeSpot {}
+    record Found(String name, Span span) implements CodeSpot {}
 
     /// No source is available, for the given reason.
-    record Nowhere(String reason) implements CodeSpot {}
+    record Unavailable(String reason) implements CodeSpot {}
 }

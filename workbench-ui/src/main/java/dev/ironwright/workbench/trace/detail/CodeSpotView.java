@@ -32,9 +32,9 @@ public final class CodeSpotView extends VBox {
 
     /// Stands over the code where there is none to show. The code stays in the window all the while: lines of
     /// a pane that is put back are styled before the colours of the theme can be looked up.
-    private final StackPane nowhere = new StackPane();
+    private final StackPane placeholder = new StackPane();
 
-    private final PauseTransition soon;
+    private final PauseTransition debounce;
 
     private final String title;
     private @Nullable CodeSpot shown;
@@ -43,17 +43,17 @@ public final class CodeSpotView extends VBox {
     ///     all the rest of a step: whoever walks fast need not wait for it, nor for two panes at once.
     public CodeSpotView(String title, ObservableValue<CodeSpot> spot, int delay) {
         this.title = title;
-        soon = new PauseTransition(Duration.millis(delay));
+        debounce = new PauseTransition(Duration.millis(delay));
         getStyleClass().add("code-spot");
         file.getStyleClass().add("badge-quiet");
-        var head = new HBox(8, Panes.heading(title), file);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("pane-head");
-        body.getChildren().setAll(nowhere);
+        var header = new HBox(8, Panes.heading(title), file);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("pane-head");
+        body.getChildren().setAll(placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren().addAll(head, body);
-        soon.setOnFinished(_ -> show(spot.getValue()));
-        spot.subscribe(_ -> soon.playFromStart());
+        getChildren().addAll(header, body);
+        debounce.setOnFinished(_ -> show(spot.getValue()));
+        spot.subscribe(_ -> debounce.playFromStart());
     }
 
     private void show(CodeSpot spot) {
@@ -61,15 +61,15 @@ public final class CodeSpotView extends VBox {
             return;
         }
         shown = spot;
-        nowhere.setVisible(spot instanceof CodeSpot.Nowhere);
+        placeholder.setVisible(spot instanceof CodeSpot.Unavailable);
         switch (spot) {
-            case CodeSpot.Here(var name, var span) -> {
+            case CodeSpot.Found(var name, var span) -> {
                 file.setText(shortName(span.file()) + " · " + name);
                 show(span);
             }
-            case CodeSpot.Nowhere(var reason) -> {
+            case CodeSpot.Unavailable(var reason) -> {
                 file.setText("");
-                nowhere.getChildren().setAll(new EmptyPane(Feather.CODE, title, reason));
+                placeholder.getChildren().setAll(new EmptyPane(Feather.CODE, title, reason));
                 if (code != null) {
                     code.setVisible(false);
                 }

@@ -18,19 +18,21 @@ import java.util.Optional;
 /// Locates the selected step's code in both the model and the generated implementation.
 public final class CodeViewModel {
 
-    private static final CodeSpot UNASKED = new CodeSpot.Nowhere("Select a step to see its code.");
+    private static final CodeSpot NO_SELECTION =
+            new CodeSpot.Unavailable("Select a step to see its code.");
 
-    private final Services.Coder coder;
+    private final Services.CodeGenerator generator;
     private final BackgroundJob<Void> job;
-    private final ReadOnlyObjectWrapper<CodeSpot> model = new ReadOnlyObjectWrapper<>(UNASKED);
-    private final ReadOnlyObjectWrapper<CodeSpot> generated = new ReadOnlyObjectWrapper<>(UNASKED);
+    private final ReadOnlyObjectWrapper<CodeSpot> model = new ReadOnlyObjectWrapper<>(NO_SELECTION);
+    private final ReadOnlyObjectWrapper<CodeSpot> generated =
+            new ReadOnlyObjectWrapper<>(NO_SELECTION);
     private Optional<Loaded> loaded = Optional.empty();
     private Optional<Implementation> implementation = Optional.empty();
-    private Optional<String> refusal = Optional.empty();
+    private Optional<String> generationError = Optional.empty();
     private Optional<Step> selected = Optional.empty();
 
-    public CodeViewModel(Services.Coder coder, Threads threads) {
-        this.coder = coder;
+    public CodeViewModel(Services.CodeGenerator generator, Threads threads) {
+        this.generator = generator;
         job = new BackgroundJob<>(threads);
     }
 
@@ -50,7 +52,7 @@ public final class CodeViewModel {
         if (loaded.filter(subject::equals).isEmpty()) {
             loaded = Optional.of(subject);
             implementation = Optional.empty();
-            refusal = Optional.empty();
+            generationError = Optional.empty();
             generate(subject);
         }
         model.set(modelSpot(subject, step));
@@ -58,19 +60,19 @@ public final class CodeViewModel {
     }
 
     public void clear() {
-        model.set(UNASKED);
-        generated.set(UNASKED);
+        model.set(NO_SELECTION);
+        generated.set(NO_SELECTION);
     }
 
     private void generate(Loaded subject) {
         job.start(
-                () -> coder.generate(subject),
+                () -> generator.generate(subject),
                 code -> {
                     implementation = Optional.of(code);
                     generated.set(generatedSpot());
                 },
                 thrown -> {
-                    refusal = Optional.of(reason(thrown));
+                    generationError = Optional.of(reason(thrown));
                     generated.set(generatedSpot());
                 });
     }
@@ -84,22 +86,22 @@ public final class CodeViewModel {
         var type = subject.model().type();
         return switch (step.orElse(null)) {
             case null -> spot("setup", subject.sources().locate(Mistake.Site.of(type, "setup")));
-            case Step.Taken(_, var action, _, _) -> action(subject, action);
-            case Step.Shared(var action) -> action(subject, action);
+            case Step.Taken(_, var action, _, _) -> locateAction(subject, action);
+            case Step.Shared(var action) -> locateAction(subject, action);
             case Step.Drop _ ->
-                    new CodeSpot.Nowhere("The network lost a packet; no model code runs.");
-            case Step.Environmental environmental -> nowhere(environmental, "model code");
+                    new CodeSpot.Unavailable("The network lost a packet; no model code runs.");
+            case Step.Environmental environmental -> environmentStep(environmental, "model code");
         };
     }
 
-    private static CodeSpot action(Loaded subject, Action<?> action) {
+    private static CodeSpot locateAction(Loaded subject, Action<?> action) {
         return spot(action.getClass().getSimpleName(), subject.sources().locate(action.getClass()));
     }
 
     private static CodeSpot spot(String name, Optional<Span> span) {
-        return span.<CodeSpot>map(lines -> new CodeSpot.Here(name, lines))
+        return span.<CodeSpot>map(lines -> new CodeSpot.Found(name, lines))
                 .orElseGet(() ->
-                        new CodeSpot.Nowhere(
+                        new CodeSpot.Unavailable(
                                 ("The source of %s is unavailable because the model"
                                                 + " was loaded from compiled classes.")
                                         .formatted(name)));
@@ -108,33 +110,35 @@ public final class CodeViewModel {
     private CodeSpot generatedSpot() {
         return switch (selected.orElse(null)) {
             case null ->
-                    new CodeSpot.Nowhere("Select a step to see the method that implements it.");
-            case Step.Taken(_, var action, _, _) -> method(action.getClass().getSimpleName());
-            case Step.Shared(var action) -> method(action.getClass().getSimpleName());
+                    new CodeSpot.Unavailable("Select a step to see the method that implements it.");
+            case Step.Taken(_, var action, _, _) ->
+                    generatedMethod(action.getClass().getSimpleName());
+            case Step.Shared(var action) -> generatedMethod(action.getClass().getSimpleName());
             case Step.Drop _ ->
-                    new CodeSpot.Nowhere("The network lost a packet; no generated code runs.");
-            case Step.Environmental environmental -> nowhere(environmental, "generated code");
+                    new CodeSpot.Unavailable("The network lost a packet; no generated code runs.");
+            case Step.Environmental environmental ->
+                    environmentStep(environmental, "generated code");
         };
     }
 
-    private static CodeSpot nowhere(Step.Environmental step, String code) {
-        return new CodeSpot.Nowhere(
+    private static CodeSpot environmentStep(Step.Environmental step, String code) {
+        return new CodeSpot.Unavailable(
                 "Environment step: %s; no %s runs.".formatted(step.words(), code));
     }
 
-    private CodeSpot method(String action) {
-        if (refusal.isPresent()) {
-            return new CodeSpot.Nowhere(refusal.get());
+    private CodeSpot generatedMethod(String action) {
+        if (generationError.isPresent()) {
+            return new CodeSpot.Unavailable(generationError.get());
         }
         if (implementation.isEmpty()) {
-            return new CodeSpot.Nowhere("Generating the implementation…");
+            return new CodeSpot.Unavailable("Generating the implementation…");
         }
         return implementation
                 .get()
                 .of(action)
-                .<CodeSpot>map(span -> new CodeSpot.Here(action, span))
+                .<CodeSpot>map(span -> new CodeSpot.Found(action, span))
                 .orElseGet(() ->
-                        new CodeSpot.Nowhere(
+                        new CodeSpot.Unavailable(
                                 "%s has no generated method. Code is generated only for"
                                                 .formatted(action)
                                         + " local host actions and message handlers."));

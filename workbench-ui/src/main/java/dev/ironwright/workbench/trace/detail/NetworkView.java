@@ -49,7 +49,7 @@ public final class NetworkView extends ListView<PacketLine> {
         }
 
         private static Node line(PacketLine packet) {
-            var sign = new Label(sign(packet.kind()));
+            var sign = new Label(changeMarker(packet.kind()));
             sign.getStyleClass().add("packet-sign");
             sign.setMinWidth(14);
             var route = new Label(packet.source() + " → " + packet.destination());
@@ -65,7 +65,7 @@ public final class NetworkView extends ListView<PacketLine> {
             return line;
         }
 
-        private static String sign(Field.Kind kind) {
+        private static String changeMarker(Field.Kind kind) {
             return switch (kind) {
                 case ADDED -> "+";
                 case REMOVED -> "−";

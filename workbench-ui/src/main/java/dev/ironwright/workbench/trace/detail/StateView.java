@@ -30,21 +30,22 @@ import java.util.Optional;
 public final class StateView extends VBox {
 
     /// A value up to this length is shown whole.
-    private static final int LONG = 240;
+    private static final int MAX_VALUE_LENGTH = 240;
 
     /// How much is shown of a longer one.
-    private static final int SHOWN = 160;
+    private static final int TRUNCATED_LENGTH = 160;
 
     /// How many lines are shown at either end of many that have not changed.
-    private static final int ENDS = 5;
+    private static final int EDGE_LINES = 5;
 
     private final TraceSelection model;
-    private final ObservableValue<String> chosen;
+    private final ObservableValue<String> cardFilter;
     private final Optional<WatchList> watches;
     private final VBox cards = new VBox();
 
     /// One for all fields: each is a window of its own.
-    private final Tooltip offered = Buttons.tooltip("Click to watch or stop watching this field");
+    private final Tooltip watchTooltip =
+            Buttons.tooltip("Click to watch or stop watching this field");
 
     private final ScrollPane scroll = new ScrollPane(cards);
 
@@ -56,111 +57,112 @@ public final class StateView extends VBox {
     /// Of all hosts; a click on the name of a field shows it at every step.
     public StateView(TraceSelection model, WatchList watches) {
         this(model, new SimpleStringProperty(""), Optional.of(watches));
-        watches.allProperty().subscribe(_ -> show());
+        watches.watchesProperty().subscribe(_ -> show());
     }
 
-    /// @param chosen the name of the only card that is shown; empty for all
-    public StateView(TraceSelection model, ObservableValue<String> chosen) {
-        this(model, chosen, Optional.empty());
+    /// @param cardFilter the name of the only card that is shown; empty for all
+    public StateView(TraceSelection model, ObservableValue<String> cardFilter) {
+        this(model, cardFilter, Optional.empty());
     }
 
     private StateView(
-            TraceSelection model, ObservableValue<String> chosen, Optional<WatchList> watches) {
+            TraceSelection model, ObservableValue<String> cardFilter, Optional<WatchList> watches) {
         this.watches = watches;
         this.model = model;
-        this.chosen = chosen;
+        this.cardFilter = cardFilter;
         getStyleClass().add("state");
-        var only = new CheckBox("Changes only");
-        only.selectedProperty().bindBidirectional(model.onlyChangesProperty());
-        var head = new HBox(only);
-        head.getStyleClass().add("tab-head");
+        var changesOnly = new CheckBox("Changes only");
+        changesOnly.selectedProperty().bindBidirectional(model.onlyChangesProperty());
+        var header = new HBox(changesOnly);
+        header.getStyleClass().add("tab-head");
         cards.getStyleClass().add("cards");
         scroll.setFitToWidth(true);
         scroll.getStyleClass().add("cards-scroll");
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().addAll(head, scroll);
+        getChildren().addAll(header, scroll);
         model.cardsProperty().subscribe(_ -> show());
         model.onlyChangesProperty().subscribe(_ -> show());
-        chosen.subscribe(_ -> show());
-        sceneProperty().subscribe(_ -> Panes.afterLayout(this, this::reveal));
+        cardFilter.subscribe(_ -> show());
+        sceneProperty().subscribe(_ -> Panes.afterLayout(this, this::revealChangedCard));
     }
 
     private void show() {
-        var only = model.onlyChangesProperty().get() && model.selectedProperty().get() > 0;
-        var name = chosen.getValue();
+        var changesOnly = model.onlyChangesProperty().get() && model.selectedProperty().get() > 0;
+        var name = cardFilter.getValue();
         cards.getChildren()
                 .setAll(
                         model.cardsProperty().get().stream()
                                 .filter(card -> name.isEmpty() || card.name().equals(name))
-                                .filter(card -> !only || card.changed())
-                                .map(card -> card(card, only))
+                                .filter(card -> !changesOnly || card.changed())
+                                .map(card -> card(card, changesOnly))
                                 .toList());
         if (model.selectedProperty().get() == 0) {
             scroll.setVvalue(0);
         } else if (name.isEmpty()) {
-            Panes.afterLayout(this, this::reveal);
+            Panes.afterLayout(this, this::revealChangedCard);
         }
         if (cards.getChildren().isEmpty() && !model.cardsProperty().get().isEmpty()) {
-            var nothing =
+            var emptyLabel =
                     new Label(
                             name.isEmpty()
                                     ? "This step changed no host state or variable."
                                     : "This step did not change " + name + ".");
-            nothing.getStyleClass().add("quiet");
-            cards.getChildren().add(nothing);
+            emptyLabel.getStyleClass().add("quiet");
+            cards.getChildren().add(emptyLabel);
         }
     }
 
     /// Scrolls to the first card that changed, when it is out of sight.
-    private void reveal() {
+    private void revealChangedCard() {
         cards.getChildren().stream()
                 .filter(card -> card.getStyleClass().contains("card-changed"))
                 .findFirst()
                 .ifPresent(card -> {
-                    double room = scroll.getViewportBounds().getHeight();
-                    double hidden = cards.getHeight() - room;
+                    double viewportHeight = scroll.getViewportBounds().getHeight();
+                    double hiddenAmount = cards.getHeight() - viewportHeight;
                     double top = card.getBoundsInParent().getMinY() - 10;
-                    double shown = scroll.getVvalue() * Math.max(0, hidden);
+                    double shown = scroll.getVvalue() * Math.max(0, hiddenAmount);
                     double bottom = card.getBoundsInParent().getMaxY() + 10;
-                    if (hidden > 0 && (top < shown || bottom > shown + room)) {
-                        scroll.setVvalue(Math.clamp(top / hidden, 0, 1));
+                    if (hiddenAmount > 0 && (top < shown || bottom > shown + viewportHeight)) {
+                        scroll.setVvalue(Math.clamp(top / hiddenAmount, 0, 1));
                     }
                 });
     }
 
-    private Node card(StateCard card, boolean only) {
+    private Node card(StateCard card, boolean changesOnly) {
         var name = new Label(card.name());
         name.getStyleClass().add("card-name");
         if (card.role() >= 0) {
             name.getStyleClass().add("lane-" + Math.floorMod(card.role(), 6));
         }
-        var head = new HBox(8, name, Panes.spacer());
+        var header = new HBox(8, name, Panes.spacer());
         if (card.changed()) {
             var badge = new Label("changed");
             badge.getStyleClass().add("badge-changed");
             badge.setMinWidth(USE_PREF_SIZE);
-            head.getChildren().add(badge);
+            header.getChildren().add(badge);
         }
-        var box = new VBox(head, fields(card, only));
+        var box = new VBox(header, fields(card, changesOnly));
         box.getStyleClass().add("card");
         box.getStyleClass().add(card.changed() ? "card-changed" : "card-same");
         return box;
     }
 
-    private Node fields(StateCard card, boolean only) {
+    private Node fields(StateCard card, boolean changesOnly) {
         var fields = card.fields();
         var lines = new VBox();
         lines.getStyleClass().add("fields");
-        int at = 0;
-        while (at < fields.size()) {
-            int end = at + 1;
-            while (end < fields.size() && isElement(fields.get(at), fields.get(end))) {
+        int start = 0;
+        while (start < fields.size()) {
+            int end = start + 1;
+            while (end < fields.size()
+                    && areUnchangedSiblings(fields.get(start), fields.get(end))) {
                 end++;
             }
-            if (!only || fields.get(at).kind() != Field.Kind.SAME) {
-                lines(card, fields.subList(at, end), lines);
+            if (!changesOnly || fields.get(start).kind() != Field.Kind.SAME) {
+                addLines(card, fields.subList(start, end), lines);
             }
-            at = end;
+            start = end;
         }
         if (fields.isEmpty()) {
             lines.getChildren().add(new TextFlow(text("no state", "field-same")));
@@ -169,37 +171,37 @@ public final class StateView extends VBox {
     }
 
     /// True of unchanged elements that follow each other in one value.
-    private static boolean isElement(Field one, Field next) {
-        return one.depth() > 0
-                && next.depth() == one.depth()
-                && one.kind() == Field.Kind.SAME
+    private static boolean areUnchangedSiblings(Field first, Field next) {
+        return first.depth() > 0
+                && next.depth() == first.depth()
+                && first.kind() == Field.Kind.SAME
                 && next.kind() == Field.Kind.SAME;
     }
 
     /// Of many elements the first and the last; a click shows the others.
-    private void lines(StateCard card, List<Field> fields, VBox into) {
-        int hidden = fields.size() - 2 * ENDS;
-        if (hidden < ENDS) {
+    private void addLines(StateCard card, List<Field> fields, VBox into) {
+        int hiddenAmount = fields.size() - 2 * EDGE_LINES;
+        if (hiddenAmount < EDGE_LINES) {
             fields.forEach(field -> into.getChildren().add(line(card, field)));
             return;
         }
-        fields.subList(0, ENDS).forEach(field -> into.getChildren().add(line(card, field)));
-        var more = new Hyperlink("%,d more".formatted(hidden));
+        fields.subList(0, EDGE_LINES).forEach(field -> into.getChildren().add(line(card, field)));
+        var more = new Hyperlink("%,d more".formatted(hiddenAmount));
         more.getStyleClass().add("field-more");
-        var place = new TextFlow(more);
-        place.setPadding(indented(fields.getFirst()));
+        var moreRow = new TextFlow(more);
+        moreRow.setPadding(indented(fields.getFirst()));
         more.setOnAction(_ -> {
-            int index = into.getChildren().indexOf(place);
-            into.getChildren().remove(place);
+            int index = into.getChildren().indexOf(moreRow);
+            into.getChildren().remove(moreRow);
             into.getChildren()
                     .addAll(
                             index,
-                            fields.subList(ENDS, ENDS + hidden).stream()
+                            fields.subList(EDGE_LINES, EDGE_LINES + hiddenAmount).stream()
                                     .map(field -> line(card, field))
                                     .toList());
         });
-        into.getChildren().add(place);
-        fields.subList(ENDS + hidden, fields.size())
+        into.getChildren().add(moreRow);
+        fields.subList(EDGE_LINES + hiddenAmount, fields.size())
                 .forEach(field -> into.getChildren().add(line(card, field)));
     }
 
@@ -228,33 +230,36 @@ public final class StateView extends VBox {
         field.before()
                 .ifPresent(old ->
                         flow.getChildren()
-                                .addAll(text(cut(old), "field-before"), text(" → ", "field-sign")));
-        value(flow, field.value());
-        if (field.depth() == 0 && !field.name().isEmpty() && card.ofSystem()) {
-            watches.ifPresent(all -> offer(flow, all, card.variable() + "." + field.name()));
+                                .addAll(
+                                        text(truncate(old), "field-before"),
+                                        text(" → ", "field-sign")));
+        addValue(flow, field.value());
+        if (field.depth() == 0 && !field.name().isEmpty() && card.belongsToModel()) {
+            watches.ifPresent(watchList ->
+                    makeWatchable(flow, watchList, card.variableName() + "." + field.name()));
         }
         return flow;
     }
 
     /// A click on a field of the state itself shows it at every step.
-    private void offer(TextFlow line, WatchList watches, String field) {
+    private void makeWatchable(TextFlow line, WatchList watches, String field) {
         line.getStyleClass().add(watches.has(field) ? "field-pinned" : "field-free");
         line.setOnMouseClicked(event -> {
             if (event.isStillSincePress()) { // else text was selected
                 watches.toggle(field);
             }
         });
-        Tooltip.install(line.getChildren().getFirst(), offered);
+        Tooltip.install(line.getChildren().getFirst(), watchTooltip);
     }
 
     /// A long value is cut, and unfolded by a click.
-    private static void value(TextFlow flow, String value) {
-        if (value.length() <= LONG) {
+    private static void addValue(TextFlow flow, String value) {
+        if (value.length() <= MAX_VALUE_LENGTH) {
             flow.getChildren().add(text(value, "field-value"));
             return;
         }
-        var start = text(value.substring(0, SHOWN) + "… ", "field-value");
-        var more = new Hyperlink("%,d more".formatted(value.length() - SHOWN));
+        var start = text(value.substring(0, TRUNCATED_LENGTH) + "… ", "field-value");
+        var more = new Hyperlink("%,d more".formatted(value.length() - TRUNCATED_LENGTH));
         more.getStyleClass().add("field-more");
         more.setOnAction(_ -> {
             start.setText(value);
@@ -263,8 +268,8 @@ public final class StateView extends VBox {
         flow.getChildren().addAll(start, more);
     }
 
-    private static String cut(String text) {
-        return text.length() <= LONG ? text : text.substring(0, SHOWN) + "…";
+    private static String truncate(String text) {
+        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, TRUNCATED_LENGTH) + "…";
     }
 
     private static Text text(String content, String styleClass) {

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.workbench.controls.EmptyPane;
-import dev.ironwright.workbench.trace.detail.WhyNotViewModel.Answer;
 import dev.ironwright.workbench.trace.detail.WhyNotViewModel.Row;
+import dev.ironwright.workbench.trace.detail.WhyNotViewModel.Status;
 
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -27,30 +27,30 @@ public final class WhyNotView extends VBox {
         filter.setPromptText("Filter: action, host, reason…");
         filter.textProperty().bindBidirectional(model.filterProperty());
         HBox.setHgrow(filter, Priority.ALWAYS);
-        var head = new HBox(filter);
-        head.getStyleClass().add("tab-head");
+        var header = new HBox(filter);
+        header.getStyleClass().add("tab-head");
         list.setCellFactory(_ -> new Cell());
         VBox.setVgrow(list, Priority.ALWAYS);
-        getChildren().addAll(head, list);
+        getChildren().addAll(header, list);
         model.rows().subscribe(rows -> list.getItems().setAll(rows));
-        model.answerProperty().subscribe(answer -> list.setPlaceholder(placeholder(answer)));
+        model.statusProperty().subscribe(status -> list.setPlaceholder(placeholder(status)));
     }
 
-    private static Node placeholder(Answer answer) {
-        return switch (answer) {
-            case Answer.Unasked _ ->
+    private static Node placeholder(Status status) {
+        return switch (status) {
+            case Status.Idle _ ->
                     new EmptyPane(
                             Feather.HELP_CIRCLE,
                             "Why not?",
                             "Select a step to see which actions are disabled, and why.");
-            case Answer.Waiting _ -> new Label("Evaluating actions…");
-            case Answer.Known(var rows) when rows.isEmpty() ->
+            case Status.Waiting _ -> new Label("Evaluating actions…");
+            case Status.Result(var rows) when rows.isEmpty() ->
                     new EmptyPane(
                             Feather.CHECK, "No disabled actions", "Every action is enabled here.");
-            case Answer.Known _ ->
+            case Status.Result _ ->
                     new EmptyPane(
                             Feather.FILTER, "Nothing matches", "Change the filter to see more.");
-            case Answer.Refused(var reason) ->
+            case Status.Failed(var reason) ->
                     new EmptyPane(Feather.ALERT_TRIANGLE, "Evaluation failed", reason);
         };
     }

@@ -44,36 +44,36 @@ public final class WhyNotViewModel {
     }
 
     /// The status or result of computing the disabled actions.
-    public sealed interface Answer {
-        record Unasked() implements Answer {}
+    public sealed interface Status {
+        record Idle() implements Status {}
 
-        record Waiting() implements Answer {}
+        record Waiting() implements Status {}
 
-        record Known(List<Row> rows) implements Answer {}
+        record Result(List<Row> rows) implements Status {}
 
-        record Refused(String reason) implements Answer {}
+        record Failed(String reason) implements Status {}
     }
 
-    private record Question(Instance instance, GlobalState state) {}
+    private record Request(Instance instance, GlobalState state) {}
 
-    private final Services.WhyNot whyNot;
+    private final Services.DisabledActions whyNot;
     private final BackgroundJob<Void> job;
-    private final ReadOnlyObjectWrapper<Answer> answer =
-            new ReadOnlyObjectWrapper<>(new Answer.Unasked());
+    private final ReadOnlyObjectWrapper<Status> status =
+            new ReadOnlyObjectWrapper<>(new Status.Idle());
     private final StringProperty filter = new SimpleStringProperty("");
     private final ObjectBinding<List<Row>> rows =
-            Bindings.createObjectBinding(this::filtered, answer, filter);
-    private Optional<Question> question = Optional.empty();
+            Bindings.createObjectBinding(this::filtered, status, filter);
+    private Optional<Request> request = Optional.empty();
     private boolean started;
-    private boolean watched;
+    private boolean visible;
 
-    public WhyNotViewModel(Services.WhyNot whyNot, Threads threads) {
+    public WhyNotViewModel(Services.DisabledActions whyNot, Threads threads) {
         this.whyNot = whyNot;
         job = new BackgroundJob<>(threads);
     }
 
-    public ReadOnlyObjectProperty<Answer> answerProperty() {
-        return answer.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Status> statusProperty() {
+        return status.getReadOnlyProperty();
     }
 
     /// Words that every shown row has, in any column.
@@ -86,46 +86,46 @@ public final class WhyNotViewModel {
     }
 
     /// Records whether the view is visible.
-    public void watch(boolean looking) {
-        watched = looking;
-        ask();
+    public void setVisible(boolean isVisible) {
+        visible = isVisible;
+        evaluateIfVisible();
     }
 
     public void select(Instance instance, GlobalState state) {
         clear();
-        question = Optional.of(new Question(instance, state));
-        ask();
+        request = Optional.of(new Request(instance, state));
+        evaluateIfVisible();
     }
 
     public void clear() {
-        question = Optional.empty();
+        request = Optional.empty();
         started = false;
-        job.drop();
-        answer.set(new Answer.Unasked());
+        job.discard();
+        status.set(new Status.Idle());
     }
 
-    private void ask() {
-        if (!watched || question.isEmpty() || started) {
+    private void evaluateIfVisible() {
+        if (!visible || request.isEmpty() || started) {
             return;
         }
         started = true;
-        var query = question.get();
-        answer.set(new Answer.Waiting());
+        var query = request.get();
+        status.set(new Status.Waiting());
         job.start(
                 () -> rows(query),
-                rowsFound -> answer.set(new Answer.Known(rowsFound)),
-                thrown -> answer.set(new Answer.Refused(String.valueOf(thrown.getMessage()))));
+                result -> status.set(new Status.Result(result)),
+                thrown -> status.set(new Status.Failed(String.valueOf(thrown.getMessage()))));
     }
 
-    private List<Row> rows(Question about) {
-        var calls = Calls.of(about.instance());
-        return whyNot.in(about.instance(), about.state()).stream()
+    private List<Row> rows(Request query) {
+        var calls = Calls.of(query.instance());
+        return whyNot.in(query.instance(), query.state()).stream()
                 .map(disabled -> Row.of(disabled, calls))
                 .toList();
     }
 
     private List<Row> filtered() {
-        if (!(answer.get() instanceof Answer.Known(var all))) {
+        if (!(status.get() instanceof Status.Result(var all))) {
             return List.of();
         }
         var words = filter.get().toLowerCase(Locale.ROOT).strip().split("\\s+");

@@ -90,14 +90,14 @@ public abstract class AbstractTraceSelection implements TraceSelection {
 
     /// The state with which the selected one is compared: that before its step, or before all the steps
     /// that are shown as one with it.
-    public final Optional<GlobalState> before(List<GlobalState> states) {
-        int at = selected.get();
+    public final Optional<GlobalState> previousState(List<GlobalState> states) {
+        int index = selected.get();
         int first =
                 folded.get().stream()
-                        .filter(it -> it.contains(at))
+                        .filter(it -> it.contains(index))
                         .mapToInt(RepeatedSteps::first)
                         .findFirst()
-                        .orElse(at);
+                        .orElse(index);
         return first == 0 ? Optional.empty() : Optional.of(states.get(first - 1));
     }
 }

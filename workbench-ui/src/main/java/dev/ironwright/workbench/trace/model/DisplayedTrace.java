@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 ///
 /// @param title a short description, such as `violates Agreement`
 /// @param detail the violated claim and its arguments, or empty
-/// @param beside the specification's corresponding execution, for a refinement violation
+/// @param specificationRun the specification's corresponding execution, for a refinement violation
 /// @param loop the 0-based index of the state where the cycle starts, for an infinite trace
 public record DisplayedTrace(
         Subject subject,
@@ -30,7 +30,7 @@ public record DisplayedTrace(
         Ending ending,
         String title,
         String detail,
-        Optional<AbstractRun> beside,
+        Optional<AbstractRun> specificationRun,
         OptionalInt loop) {
 
     /// A trace that stands alone.
@@ -43,14 +43,14 @@ public record DisplayedTrace(
     public enum Ending {
         VIOLATED("violated"),
         /// A counterexample to induction, whose first state may be unreachable.
-        UNINDUCTIVE("not-inductive"),
+        NOT_INDUCTIVE("not-inductive"),
         /// A liveness violation.
-        NEVER("liveness"),
+        LIVENESS_VIOLATED("liveness"),
         DEADLOCKED("deadlock"),
-        MISTAKEN("error"),
+        MODEL_ERROR("error"),
         REACHED("reached"),
         /// The closest approach to an unreachable goal.
-        FARTHEST("unreached");
+        CLOSEST_TO_GOAL("unreached");
 
         private final String verdict;
 
@@ -74,35 +74,35 @@ public record DisplayedTrace(
     }
 
     /// True when the last state is where something is wrong. In a loop, no state is: all of it is.
-    public boolean endsBadly() {
+    public boolean endsInFailure() {
         int last = trace.length() - 1;
         return switch (ending) {
-            case REACHED, FARTHEST -> false;
-            case NEVER -> loop.orElse(last) == last;
-            case VIOLATED, UNINDUCTIVE, DEADLOCKED, MISTAKEN -> true;
+            case REACHED, CLOSEST_TO_GOAL -> false;
+            case LIVENESS_VIOLATED -> loop.orElse(last) == last;
+            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR -> true;
         };
     }
 
     /// Everything that a check has to show: how far it comes towards goals that it does not
     /// reach, then
     /// what its report has.
-    public static List<DisplayedTrace> of(Subject subject, LivenessReport found) {
-        var all = new ArrayList<DisplayedTrace>();
-        found.obstacles()
+    public static List<DisplayedTrace> of(Subject subject, LivenessReport result) {
+        var traces = new ArrayList<DisplayedTrace>();
+        result.obstacles()
                 .forEach(obstacle ->
-                        all.add(of(subject, TitledTrace.of(subject.instance(), obstacle))));
-        all.addAll(of(subject, found.report()));
-        return all;
+                        traces.add(of(subject, TitledTrace.of(subject.instance(), obstacle))));
+        traces.addAll(of(subject, result.report()));
+        return traces;
     }
 
     /// Everything that a report has to show, the counterexample first.
     public static List<DisplayedTrace> of(Subject subject, Report report) {
-        var all = new ArrayList<DisplayedTrace>();
-        of(subject, report.verdict()).ifPresent(all::add);
+        var traces = new ArrayList<DisplayedTrace>();
+        of(subject, report.verdict()).ifPresent(traces::add);
         report.goals().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(goal -> all.add(reached(subject, goal.getKey(), goal.getValue())));
-        return all;
+                .forEach(goal -> traces.add(reached(subject, goal.getKey(), goal.getValue())));
+        return traces;
     }
 
     /// The counterexample of a verdict, when it has one.

@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
 /// so values are compared as text, and only in fields that both versions have.
 public final class Divergence {
 
-    private final Map<String, Object> lastOfOne = new HashMap<>();
-    private final Map<String, Object> lastOfOther = new HashMap<>();
+    private final Map<String, Object> previousLeft = new HashMap<>();
+    private final Map<String, Object> previousRight = new HashMap<>();
 
     private Divergence() {}
 
     /// The first step, from 0, that one does and the other does not, or that leads to another state; empty
     /// when one goes on as far as the other ends.
-    public static OptionalInt of(DisplayedTrace one, DisplayedTrace other) {
-        var steps = StepRow.of(one.trace(), one.subject().instance(), Optional.empty());
-        var others = StepRow.of(other.trace(), other.subject().instance(), Optional.empty());
-        var states = one.trace().states();
-        var otherStates = other.trace().states();
+    public static OptionalInt of(DisplayedTrace left, DisplayedTrace right) {
+        var steps = StepRow.of(left.trace(), left.subject().instance(), Optional.empty());
+        var others = StepRow.of(right.trace(), right.subject().instance(), Optional.empty());
+        var states = left.trace().states();
+        var otherStates = right.trace().states();
         var divergence = new Divergence();
         int shorter = Math.min(steps.size(), others.size());
         for (int i = 0; i < shorter; i++) {
@@ -38,9 +38,9 @@ public final class Divergence {
         return steps.size() == others.size() ? OptionalInt.empty() : OptionalInt.of(shorter);
     }
 
-    private boolean differ(GlobalState one, GlobalState other) {
-        var values = values(one);
-        var others = values(other);
+    private boolean differ(GlobalState left, GlobalState right) {
+        var values = values(left);
+        var others = values(right);
         return !values.keySet().equals(others.keySet())
                 || values.entrySet().stream()
                         .anyMatch(each ->
@@ -58,17 +58,17 @@ public final class Divergence {
     }
 
     /// Most steps leave most of the state as it was, and it was the same then.
-    private boolean differ(String owner, Object one, Object other) {
-        var before = lastOfOne.put(owner, one);
-        var beforeOther = lastOfOther.put(owner, other);
-        return !(one.equals(before) && other.equals(beforeOther))
-                && !one.equals(other)
-                && !alike(one, other);
+    private boolean differ(String owner, Object left, Object right) {
+        var before = previousLeft.put(owner, left);
+        var beforeOther = previousRight.put(owner, right);
+        return !(left.equals(before) && right.equals(beforeOther))
+                && !left.equals(right)
+                && !equalInCommonFields(left, right);
     }
 
-    private static boolean alike(Object one, Object other) {
-        if (!(one instanceof Record record && other instanceof Record second)) {
-            return ValueText.of(one).equals(ValueText.of(other));
+    private static boolean equalInCommonFields(Object left, Object right) {
+        if (!(left instanceof Record record && right instanceof Record second)) {
+            return ValueText.of(left).equals(ValueText.of(right));
         }
         var fields =
                 Records.components(second.getClass()).stream()

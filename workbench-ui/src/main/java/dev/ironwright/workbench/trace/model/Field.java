@@ -26,10 +26,10 @@ public record Field(int depth, String name, String value, Optional<String> befor
     }
 
     /// A value whose text is no longer than this is shown whole rather than taken apart.
-    private static final int SHORT = 36;
+    private static final int MAX_INLINE_CHANGED = 36;
 
     /// An unchanged value is shown whole up to this length.
-    private static final int LONG = 60;
+    private static final int MAX_INLINE_UNCHANGED = 60;
 
     /// The lines of a state, compared with the state before.
     public static List<Field> compare(Optional<Object> before, Object after) {
@@ -59,8 +59,9 @@ public record Field(int depth, String name, String value, Optional<String> befor
                 diff.content() instanceof Tree.Group || diff.content() instanceof Tree.Table;
         boolean expand =
                 old.isEmpty()
-                        ? text.length() > LONG && !setElement
-                        : unordered || Math.max(text.length(), old.get().length()) > SHORT;
+                        ? text.length() > MAX_INLINE_UNCHANGED && !setElement
+                        : unordered
+                                || Math.max(text.length(), old.get().length()) > MAX_INLINE_CHANGED;
         var parts = expand && !diff.hasOwnText() ? diff.parts() : List.<ValueDiff>of();
         lines.add(
                 parts.isEmpty()

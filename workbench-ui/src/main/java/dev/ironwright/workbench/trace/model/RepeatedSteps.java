@@ -11,50 +11,52 @@ import java.util.stream.Collectors;
 /// @param actions the action names in one repetition
 public record RepeatedSteps(int first, int last, List<String> actions) {
 
-    private static final int LONGEST_ROUND = 8;
-    private static final int FEWEST_ROUNDS = 3;
-    private static final int FEWEST_STEPS = 10;
+    private static final int MAX_PERIOD = 8;
+    private static final int MIN_REPETITIONS = 3;
+    private static final int MIN_STEPS = 10;
 
     public RepeatedSteps {
         actions = List.copyOf(actions);
     }
 
     /// The repetitions of a trace, in order. The last step is what a trace is about, and belongs to none.
-    public static List<RepeatedSteps> in(List<StepRow> rows) {
+    public static List<RepeatedSteps> findAll(List<StepRow> rows) {
         var names = rows.stream().map(row -> row.title().replaceFirst("\\(.*", "")).toList();
         var found = new ArrayList<RepeatedSteps>();
-        int at = 1;
-        while (at < names.size() - FEWEST_STEPS) {
-            int round = round(names, at);
-            int length = length(names, at, round);
-            if (length >= FEWEST_STEPS && length / round >= FEWEST_ROUNDS) {
-                found.add(new RepeatedSteps(at, at + length - 1, names.subList(at, at + round)));
-                at += length;
+        int start = 1;
+        while (start < names.size() - MIN_STEPS) {
+            int period = bestPeriod(names, start);
+            int length = repeatedLength(names, start, period);
+            if (length >= MIN_STEPS && length / period >= MIN_REPETITIONS) {
+                found.add(
+                        new RepeatedSteps(
+                                start, start + length - 1, names.subList(start, start + period)));
+                start += length;
             } else {
-                at++;
+                start++;
             }
         }
         return found;
     }
 
     /// The length of the round that is repeated longest from here on.
-    private static int round(List<String> names, int from) {
+    private static int bestPeriod(List<String> names, int from) {
         int best = 1;
-        for (int round = 2; round <= LONGEST_ROUND; round++) {
-            if (length(names, from, round) > length(names, from, best)) {
-                best = round;
+        for (int period = 2; period <= MAX_PERIOD; period++) {
+            if (repeatedLength(names, from, period) > repeatedLength(names, from, best)) {
+                best = period;
             }
         }
         return best;
     }
 
     /// How many steps whole rounds of this length take from here on.
-    private static int length(List<String> names, int from, int round) {
-        int to = from + round;
-        while (to < names.size() - 1 && names.get(to).equals(names.get(to - round))) {
+    private static int repeatedLength(List<String> names, int from, int period) {
+        int to = from + period;
+        while (to < names.size() - 1 && names.get(to).equals(names.get(to - period))) {
             to++;
         }
-        return (to - from) / round * round;
+        return (to - from) / period * period;
     }
 
     public boolean contains(int step) {
@@ -63,10 +65,10 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
 
     /// Such as `20 × Beat`, or `13 × (Beat, Hear, Hear)`.
     public String title() {
-        var round = String.join(", ", actions);
+        var names = String.join(", ", actions);
         return (last - first + 1) / actions.size()
                 + " × "
-                + (actions.size() == 1 ? round : "(" + round + ")");
+                + (actions.size() == 1 ? names : "(" + names + ")");
     }
 
     /// Whose steps these are.

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// Adds the specification's steps and states to the display of a refinement counterexample.
 public final class SpecificationLane {
 
-    private static final String CANNOT = "not allowed";
+    private static final String NOT_ALLOWED = "not allowed";
     private static final String STUTTER = "stuttering step";
 
     private final AbstractRun run;
@@ -26,19 +26,19 @@ public final class SpecificationLane {
     }
 
     /// The diagram with the specification in a lane of its own.
-    public Sequence in(Sequence alone) {
-        var lanes = new ArrayList<>(alone.lanes());
+    public Sequence addTo(Sequence diagram) {
+        var lanes = new ArrayList<>(diagram.lanes());
         int roles = lanes.stream().mapToInt(Lane::role).max().orElse(-1) + 1;
         lanes.add(new Lane("specification", roles));
         var rows = new ArrayList<Row>();
         int last = run.states().size() - 1;
         for (int i = 1; i <= last; i++) {
-            var title = i == last ? CANNOT : calls(i - 1);
+            var title = i == last ? NOT_ALLOWED : describeActions(i - 1);
             if (!title.equals(STUTTER)) {
                 rows.add(new Row(i, lanes.size() - 1, title));
             }
         }
-        return new Sequence(lanes, alone.rows(), alone.arrows(), rows, alone.loop());
+        return new Sequence(lanes, diagram.rows(), diagram.arrows(), rows, diagram.loop());
     }
 
     /// What a state of the trace stands for, beside what the one before stood for; after the last
@@ -52,18 +52,18 @@ public final class SpecificationLane {
         var cards = new ArrayList<StateCard>();
         cards.add(StateCard.variables("specification", before, run.states().get(index)));
         if (index == run.states().size() - 1) {
-            run.nearest().forEach(attempt -> cards.add(allowed(attempt)));
+            run.nearest().forEach(instantiator -> cards.add(allowedCard(instantiator)));
         }
         return cards;
     }
 
-    private StateCard allowed(Attempt attempt) {
+    private StateCard allowedCard(Attempt instantiator) {
         var name =
                 run.beginsWrong()
                         ? "allowed initial state"
-                        : "allowed instead: " + calls(attempt.actions());
+                        : "allowed instead: " + describeActions(instantiator.actions());
         var fields =
-                attempt.differences().stream()
+                instantiator.differences().stream()
                         .map(it ->
                                 new Field(
                                         0,
@@ -75,11 +75,11 @@ public final class SpecificationLane {
         return new StateCard(name, -1, fields);
     }
 
-    private String calls(int step) {
-        return step < run.steps().size() ? calls(run.steps().get(step)) : STUTTER;
+    private String describeActions(int step) {
+        return step < run.steps().size() ? describeActions(run.steps().get(step)) : STUTTER;
     }
 
-    private static String calls(List<Action<?>> actions) {
+    private static String describeActions(List<Action<?>> actions) {
         return actions.isEmpty()
                 ? STUTTER
                 : actions.stream().map(ValueText::call).collect(Collectors.joining(", then "));

@@ -17,12 +17,12 @@ public record StateCard(String name, int role, List<Field> fields) {
     static final String GHOST = "ghost variables";
 
     /// False of a specification that is shown beside the system.
-    public boolean ofSystem() {
+    public boolean belongsToModel() {
         return role >= 0 || name.equals(SHARED) || name.equals(GHOST);
     }
 
     /// What a watched expression calls it.
-    public String variable() {
+    public String variableName() {
         return switch (name) {
             case SHARED -> WatchedExpression.SHARED;
             case GHOST -> WatchedExpression.GHOST;
@@ -47,16 +47,16 @@ public record StateCard(String name, int role, List<Field> fields) {
                             Field.compare(old, host.state())));
         }
         after.shared()
-                .ifPresent(now ->
-                        cards.add(variables(SHARED, before.flatMap(GlobalState::shared), now)));
+                .ifPresent(value ->
+                        cards.add(variables(SHARED, before.flatMap(GlobalState::shared), value)));
         after.ghost()
-                .ifPresent(now ->
-                        cards.add(variables(GHOST, before.flatMap(GlobalState::ghost), now)));
+                .ifPresent(value ->
+                        cards.add(variables(GHOST, before.flatMap(GlobalState::ghost), value)));
         return cards;
     }
 
-    static StateCard variables(String name, Optional<Object> before, Object now) {
-        return new StateCard(name, -1, Field.compare(before, now));
+    static StateCard variables(String name, Optional<Object> before, Object value) {
+        return new StateCard(name, -1, Field.compare(before, value));
     }
 
     private static Optional<Object> stateOf(HostId id, GlobalState state) {

@@ -8,17 +8,17 @@ import java.util.Set;
 /// Tracks which runs of repeated steps are collapsed. All are collapsed initially.
 public final class StepFolding {
 
-    private List<RepeatedSteps> all = List.of();
+    private List<RepeatedSteps> repetitions = List.of();
     private List<RepeatedSteps> folded = List.of();
     private final Set<RepeatedSteps> unfolded = new HashSet<>();
 
-    public void begin(List<StepRow> rows) {
-        all = RepeatedSteps.in(rows);
+    public void load(List<StepRow> rows) {
+        repetitions = RepeatedSteps.findAll(rows);
         update();
     }
 
     public void clear() {
-        all = List.of();
+        repetitions = List.of();
         unfolded.clear();
         update();
     }
@@ -29,17 +29,17 @@ public final class StepFolding {
     }
 
     /// Those among which this step is shown.
-    public Optional<RepeatedSteps> at(int step) {
+    public Optional<RepeatedSteps> foldedAt(int step) {
         return find(folded, step);
     }
 
     /// Those around this step that are shown one by one.
     public Optional<RepeatedSteps> unfoldedAt(int step) {
-        return find(all, step).filter(unfolded::contains);
+        return find(repetitions, step).filter(unfolded::contains);
     }
 
-    private static Optional<RepeatedSteps> find(List<RepeatedSteps> among, int step) {
-        return among.stream().filter(it -> it.contains(step)).findFirst();
+    private static Optional<RepeatedSteps> find(List<RepeatedSteps> candidates, int step) {
+        return candidates.stream().filter(it -> it.contains(step)).findFirst();
     }
 
     /// Shows them one by one; says false when they were shown so before.
@@ -55,16 +55,18 @@ public final class StepFolding {
     }
 
     private void update() {
-        folded = all.stream().filter(it -> !unfolded.contains(it)).toList();
+        folded = repetitions.stream().filter(it -> !unfolded.contains(it)).toList();
     }
 
     /// The steps without those that are shown by the last of their repetition.
-    public List<StepRow> shown(List<StepRow> steps) {
+    public List<StepRow> visibleRows(List<StepRow> steps) {
         return folded.isEmpty()
                 ? steps
                 : steps.stream()
                         .filter(row ->
-                                at(row.index()).filter(it -> it.last() != row.index()).isEmpty())
+                                foldedAt(row.index())
+                                        .filter(it -> it.last() != row.index())
+                                        .isEmpty())
                         .toList();
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// @param role the index of the host's role, which selects its colour, or -1
 /// @param detail the messages received and sent
 /// @param ending the trace's outcome, on the last row only
-/// @param again whether the step is part of an infinite cycle
+/// @param inCycle whether the step is part of an infinite cycle
 public record StepRow(
         int index,
         String title,
@@ -31,7 +31,7 @@ public record StepRow(
         int role,
         String detail,
         Optional<DisplayedTrace.Ending> ending,
-        boolean again) {
+        boolean inCycle) {
 
     private StepRow(
             int index,
@@ -50,56 +50,56 @@ public record StepRow(
             Trace trace, Instance instance, Optional<DisplayedTrace.Ending> ending) {
         var calls = Calls.of(instance);
         int last = trace.length() - 1;
-        var none = Optional.<DisplayedTrace.Ending>empty();
+        var noEnding = Optional.<DisplayedTrace.Ending>empty();
         var rows = new ArrayList<StepRow>();
-        rows.add(new StepRow(0, beginning(ending), "", -1, "", last == 0 ? ending : none));
+        rows.add(new StepRow(0, initialTitle(ending), "", -1, "", last == 0 ? ending : noEnding));
         for (int i = 1; i <= last; i++) {
-            rows.add(row(i, trace, calls, i == last ? ending : none));
+            rows.add(row(i, trace, calls, i == last ? ending : noEnding));
         }
         return rows;
     }
 
     /// What the first state of a trace is that ends like this.
-    public static String beginning(Optional<DisplayedTrace.Ending> ending) {
-        return ending.filter(it -> it == DisplayedTrace.Ending.UNINDUCTIVE).isPresent()
+    public static String initialTitle(Optional<DisplayedTrace.Ending> ending) {
+        return ending.filter(it -> it == DisplayedTrace.Ending.NOT_INDUCTIVE).isPresent()
                 ? "Arbitrary state"
                 : "Initial state";
     }
 
     /// The same lines, where the last one leads back to this one: what comes again is marked, and
     /// words say so where the loop begins and ends.
-    public static List<StepRow> looping(List<StepRow> rows, int back) {
+    public static List<StepRow> withCycle(List<StepRow> rows, int cycleStart) {
         int last = rows.size() - 1;
-        if (back == last) {
+        if (cycleStart == last) {
             return rows.stream()
-                    .map(row -> row.index() == last ? row.noting("↻ stutters forever") : row)
+                    .map(row -> row.index() == last ? row.withNote("↻ stutters forever") : row)
                     .toList();
         }
-        return rows.stream().map(row -> row.inLoop(back, last)).toList();
+        return rows.stream().map(row -> row.inLoop(cycleStart, last)).toList();
     }
 
-    public StepRow titled(String other) {
-        return new StepRow(index, other, host, role, detail, ending, again);
+    public StepRow withTitle(String other) {
+        return new StepRow(index, other, host, role, detail, ending, inCycle);
     }
 
-    private StepRow inLoop(int back, int last) {
-        if (index <= back) {
+    private StepRow inLoop(int cycleStart, int last) {
+        if (index <= cycleStart) {
             return this;
         }
         var repeating = new StepRow(index, title, host, role, detail, ending, true);
         if (index == last) {
-            return repeating.noting(
+            return repeating.withNote(
                     "↻ back to state "
-                            + TraceTree.number(back)
+                            + TraceTree.number(cycleStart)
                             + ", repeating from step "
-                            + TraceTree.number(back + 1));
+                            + TraceTree.number(cycleStart + 1));
         }
-        return index == back + 1 ? repeating.noting("↻ start of the cycle") : repeating;
+        return index == cycleStart + 1 ? repeating.withNote("↻ start of the cycle") : repeating;
     }
 
-    private StepRow noting(String note) {
-        var longer = detail.isEmpty() ? note : detail + "\n" + note;
-        return new StepRow(index, title, host, role, longer, ending, again);
+    private StepRow withNote(String note) {
+        var extended = detail.isEmpty() ? note : detail + "\n" + note;
+        return new StepRow(index, title, host, role, extended, ending, inCycle);
     }
 
     private static StepRow row(
@@ -122,9 +122,9 @@ public record StepRow(
                             "",
                             ending);
             case Step.Drop(var packet, _) ->
-                    new StepRow(index, "Packet lost", "", -1, lost(packet), ending);
+                    new StepRow(index, "Packet lost", "", -1, describeLost(packet), ending);
             case Step.Duplicate(var packet, _) ->
-                    new StepRow(index, "Packet duplicated", "", -1, lost(packet), ending);
+                    new StepRow(index, "Packet duplicated", "", -1, describeLost(packet), ending);
             case Step.Environmental environmental ->
                     new StepRow(index, environmental.words(), "", -1, "", ending);
         };
@@ -171,7 +171,7 @@ public record StepRow(
     }
 
     /// A packet that the network loses.
-    public static String lost(Packet<?> packet) {
+    public static String describeLost(Packet<?> packet) {
         return "✕ %s from %s to %s"
                 .formatted(ValueText.call(packet.message()), packet.source(), packet.destination());
     }

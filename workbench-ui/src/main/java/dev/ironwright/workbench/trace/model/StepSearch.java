@@ -25,16 +25,16 @@ public final class StepSearch {
     /// The steps in which each of these words occurs: in the action, the host, a packet, or the name of a
     /// field that changes. All of them when there are no words.
     public List<StepRow> matching(String words) {
-        var wanted = words.toLowerCase(Locale.ROOT).strip();
-        if (wanted.isEmpty()) {
+        var query = words.toLowerCase(Locale.ROOT).strip();
+        if (query.isEmpty()) {
             return rows;
         }
         if (texts.isEmpty()) {
             texts = IntStream.range(0, rows.size()).mapToObj(this::text).toList();
         }
-        var each = wanted.split("\\s+", -1);
+        var terms = query.split("\\s+", -1);
         return rows.stream()
-                .filter(row -> Stream.of(each).allMatch(texts.get(row.index())::contains))
+                .filter(row -> Stream.of(terms).allMatch(texts.get(row.index())::contains))
                 .toList();
     }
 

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 public final class WatchList {
 
     private final Threads threads;
-    private final ReadOnlyObjectWrapper<List<WatchedExpression>> all =
+    private final ReadOnlyObjectWrapper<List<WatchedExpression>> watches =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<String>> chosen =
+    private final ReadOnlyObjectWrapper<Optional<String>> selected =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Loaded> model = Optional.empty();
     private List<GlobalState> states = List.of();
@@ -27,13 +27,13 @@ public final class WatchList {
         this.threads = threads;
     }
 
-    public ReadOnlyObjectProperty<List<WatchedExpression>> allProperty() {
-        return all.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<WatchedExpression>> watchesProperty() {
+        return watches.getReadOnlyProperty();
     }
 
     /// The expression whose changes one walks to.
-    public ReadOnlyObjectProperty<Optional<String>> chosenProperty() {
-        return chosen.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
+        return selected.getReadOnlyProperty();
     }
 
     public boolean has(String expression) {
@@ -41,43 +41,46 @@ public final class WatchList {
     }
 
     /// The chosen one with its values.
-    public Optional<WatchedExpression> chosen() {
-        return chosen.get().flatMap(this::find);
+    public Optional<WatchedExpression> selected() {
+        return selected.get().flatMap(this::find);
     }
 
     private Optional<WatchedExpression> find(String expression) {
-        return all.get().stream().filter(it -> it.expression().equals(expression)).findFirst();
+        return watches.get().stream().filter(it -> it.expression().equals(expression)).findFirst();
     }
 
-    public void choose(String expression) {
-        chosen.set(Optional.of(expression));
+    public void select(String expression) {
+        selected.set(Optional.of(expression));
     }
 
     /// Shows it at every step.
     public void add(String expression) {
-        var wanted = expression.strip();
-        if (!wanted.isEmpty()) {
-            if (!has(wanted)) {
-                all.set(
-                        Stream.concat(all.get().stream(), Stream.of(WatchedExpression.of(wanted)))
+        var stripped = expression.strip();
+        if (!stripped.isEmpty()) {
+            if (!has(stripped)) {
+                watches.set(
+                        Stream.concat(
+                                        watches.get().stream(),
+                                        Stream.of(WatchedExpression.of(stripped)))
                                 .toList());
-                evaluate(wanted);
+                evaluate(stripped);
             }
-            choose(wanted);
+            select(stripped);
         }
     }
 
     public void remove(String expression) {
-        all.set(all.get().stream().filter(it -> !it.expression().equals(expression)).toList());
-        if (chosen.get().filter(expression::equals).isPresent()) {
-            chosen.set(all.get().stream().map(WatchedExpression::expression).findFirst());
+        watches.set(
+                watches.get().stream().filter(it -> !it.expression().equals(expression)).toList());
+        if (selected.get().filter(expression::equals).isPresent()) {
+            selected.set(watches.get().stream().map(WatchedExpression::expression).findFirst());
         }
     }
 
     /// Removes all expressions.
     public void clear() {
-        all.set(List.of());
-        chosen.set(Optional.empty());
+        watches.set(List.of());
+        selected.set(Optional.empty());
     }
 
     /// Shows it at every step, or no longer.
@@ -90,36 +93,38 @@ public final class WatchList {
     }
 
     /// Evaluates all of them in these states.
-    public void follow(Loaded of, List<GlobalState> within) {
-        model = Optional.of(of);
-        states = within;
-        all.set(all.get().stream().map(it -> WatchedExpression.of(it.expression())).toList());
-        all.get().forEach(it -> evaluate(it.expression()));
+    public void evaluateAll(Loaded loaded, List<GlobalState> traceStates) {
+        model = Optional.of(loaded);
+        states = traceStates;
+        watches.set(
+                watches.get().stream().map(it -> WatchedExpression.of(it.expression())).toList());
+        watches.get().forEach(it -> evaluate(it.expression()));
     }
 
     private void evaluate(String expression) {
-        var within = states;
-        model.filter(_ -> !within.isEmpty())
-                .ifPresent(of ->
-                        threads.ask(
-                                () -> WatchedExpression.evaluate(expression, of, within),
-                                done -> take(done, within)));
+        var traceStates = states;
+        model.filter(_ -> !traceStates.isEmpty())
+                .ifPresent(loaded ->
+                        threads.submit(
+                                () -> WatchedExpression.evaluate(expression, loaded, traceStates),
+                                result -> storeResult(result, traceStates)));
     }
 
     /// Unless it was removed, or another trace is shown.
     @SuppressWarnings("ReferenceEquality")
-    private void take(WatchedExpression done, List<GlobalState> within) {
-        if (within == states && has(done.expression())) {
-            var next = new ArrayList<>(all.get());
-            next.replaceAll(it -> it.expression().equals(done.expression()) ? done : it);
-            all.set(List.copyOf(next));
+    private void storeResult(WatchedExpression result, List<GlobalState> traceStates) {
+        if (traceStates == states && has(result.expression())) {
+            var next = new ArrayList<>(watches.get());
+            next.replaceAll(it -> it.expression().equals(result.expression()) ? result : it);
+            watches.set(List.copyOf(next));
         }
     }
 
     /// The values after a step, such as `server0.part  LEADER`.
-    public List<String> at(int step) {
-        return all.get().stream()
-                .flatMap(it -> it.at(step).map(value -> it.expression() + "  " + value).stream())
+    public List<String> valuesAt(int step) {
+        return watches.get().stream()
+                .flatMap(it ->
+                        it.valueAt(step).map(value -> it.expression() + "  " + value).stream())
                 .toList();
     }
 }

@@ -40,7 +40,7 @@ public record WatchedExpression(String expression, List<String> values, String p
     }
 
     /// Its value after a step; empty where there is none.
-    public Optional<String> at(int step) {
+    public Optional<String> valueAt(int step) {
         return step < values.size() ? Optional.of(values.get(step)) : Optional.empty();
     }
 
@@ -63,8 +63,8 @@ public record WatchedExpression(String expression, List<String> values, String p
     /// Evaluates an expression in all of these states. For the background: it may be compiled.
     static WatchedExpression evaluate(String expression, Loaded model, List<GlobalState> states) {
         try {
-            var code = field(expression, states.getFirst());
-            var value = code.isPresent() ? code.get() : compiled(expression, model, states);
+            var code = fieldAccessor(expression, states.getFirst());
+            var value = code.isPresent() ? code.get() : compile(expression, model, states);
             return new WatchedExpression(expression, texts(value, states), "");
         } catch (LoadException e) {
             return new WatchedExpression(expression, List.of(), String.valueOf(e.getMessage()));
@@ -76,21 +76,21 @@ public record WatchedExpression(String expression, List<String> values, String p
         var texts = new ArrayList<String>();
         Object last = null;
         for (var state : states) {
-            Object now;
+            Object current;
             try {
-                now = value.apply(state);
+                current = value.apply(state);
             } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-                now = thrown.getClass(); // Two exceptions of a kind are no change.
+                current = thrown.getClass(); // Two exceptions of a kind are no change.
                 texts.add("✕ " + thrown.getClass().getSimpleName() + message(thrown));
-                last = now;
+                last = current;
                 continue;
             }
             // Most steps change little: equal values share one text.
             texts.add(
-                    !texts.isEmpty() && Objects.equals(now, last)
+                    !texts.isEmpty() && Objects.equals(current, last)
                             ? texts.getLast()
-                            : ValueText.of(now));
-            last = now;
+                            : ValueText.of(current));
+            last = current;
         }
         return texts;
     }
@@ -100,7 +100,7 @@ public record WatchedExpression(String expression, List<String> values, String p
     }
 
     /// What only names a component of a state needs no compiler.
-    private static Optional<Function<GlobalState, @Nullable Object>> field(
+    private static Optional<Function<GlobalState, @Nullable Object>> fieldAccessor(
             String expression, GlobalState first) {
         var names = expression.split("\\.", -1);
         if (names.length != 2 || !(variables(first).get(names[0]) instanceof Record record)) {
@@ -118,7 +118,7 @@ public record WatchedExpression(String expression, List<String> values, String p
                                                         variables(state).get(names[0]))));
     }
 
-    private static Function<GlobalState, @Nullable Object> compiled(
+    private static Function<GlobalState, @Nullable Object> compile(
             String expression, Loaded model, List<GlobalState> states) {
         var types = new LinkedHashMap<String, String>();
         variables(states.getFirst()).forEach((name, value) -> types.put(name, type(name, value)));
@@ -134,11 +134,11 @@ public record WatchedExpression(String expression, List<String> values, String p
 
     /// What an expression may name.
     private static Map<String, Object> variables(GlobalState state) {
-        var all = new LinkedHashMap<String, Object>();
-        state.hosts().forEach(host -> all.put(host.id().toString(), host.state()));
-        state.shared().ifPresent(it -> all.put(SHARED, it));
-        state.ghost().ifPresent(it -> all.put(GHOST, it));
-        all.put(NETWORK, state.network());
-        return all;
+        var variables = new LinkedHashMap<String, Object>();
+        state.hosts().forEach(host -> variables.put(host.id().toString(), host.state()));
+        state.shared().ifPresent(it -> variables.put(SHARED, it));
+        state.ghost().ifPresent(it -> variables.put(GHOST, it));
+        variables.put(NETWORK, state.network());
+        return variables;
     }
 }

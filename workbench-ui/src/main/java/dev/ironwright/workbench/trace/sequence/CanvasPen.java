@@ -39,23 +39,23 @@ record CanvasPen(GraphicsContext g) implements Pen {
     }
 
     @Override
-    public void box(Bounds at, Color fill, Color border) {
+    public void box(Bounds position, Color fill, Color border) {
         g.setFill(paint(fill));
-        g.fillRoundRect(at.x(), at.y(), at.width(), at.height(), 8, 8);
+        g.fillRoundRect(position.x(), position.y(), position.width(), position.height(), 8, 8);
         stroke(border, 1);
-        g.strokeRoundRect(at.x(), at.y(), at.width(), at.height(), 8, 8);
+        g.strokeRoundRect(position.x(), position.y(), position.width(), position.height(), 8, 8);
     }
 
     @Override
-    public void oval(Bounds at, Color fill, Color border) {
+    public void oval(Bounds position, Color fill, Color border) {
         g.setFill(paint(fill));
-        g.fillOval(at.x(), at.y(), at.width(), at.height());
+        g.fillOval(position.x(), position.y(), position.width(), position.height());
         stroke(border, 1);
-        g.strokeOval(at.x(), at.y(), at.width(), at.height());
+        g.strokeOval(position.x(), position.y(), position.width(), position.height());
     }
 
     @Override
-    public void text(String text, Point2D at, Type type, String whole) {
+    public void text(String text, Point2D position, Type type, String fullText) {
         g.setFont(type.bold() ? Fonts.strong(type.size()) : Fonts.text(type.size()));
         g.setFill(paint(type.colour()));
         g.setTextBaseline(VPos.CENTER);
@@ -63,7 +63,7 @@ record CanvasPen(GraphicsContext g) implements Pen {
                 type.anchor() == 0
                         ? TextAlignment.LEFT
                         : type.anchor() == 1 ? TextAlignment.RIGHT : TextAlignment.CENTER);
-        g.fillText(text, at.getX(), at.getY());
+        g.fillText(text, position.getX(), position.getY());
     }
 
     private void stroke(Color colour, double width) {

@@ -22,48 +22,47 @@ public final class CondensedSequence {
 
     /// Returns the diagram that is displayed for a trace.
     public static VisibleSequence of(TraceSelection trace) {
-        var whole = trace.sequenceProperty().get();
-        var visible = of(whole, trace.hiddenHosts(), trace.foldedProperty().get());
-        boolean showsLastStep = visible.row(whole.rows().size() - 1) >= 0;
+        var full = trace.sequenceProperty().get();
+        var visible = of(full, trace.hiddenHosts(), trace.foldedProperty().get());
+        boolean showsLastStep = visible.row(full.rows().size() - 1) >= 0;
         return visible.withFailing(trace.failingProperty().get() && showsLastStep);
     }
 
     /// @param hidden the names of lanes
-    static VisibleSequence of(Sequence whole, Set<String> hidden, List<RepeatedSteps> folded) {
-        if (folded.isEmpty()
-                && whole.lanes().stream().noneMatch(it -> hidden.contains(it.name()))) {
-            return VisibleSequence.of(whole);
+    static VisibleSequence of(Sequence full, Set<String> hidden, List<RepeatedSteps> folded) {
+        if (folded.isEmpty() && full.lanes().stream().noneMatch(it -> hidden.contains(it.name()))) {
+            return VisibleSequence.of(full);
         }
-        return new Selection(whole, hidden, folded).condensed();
+        return new Selection(full, hidden, folded).condensed();
     }
 
     /// Selects and renumbers the visible lanes and rows of a sequence diagram.
     private static final class Selection {
 
-        private final Sequence whole;
+        private final Sequence full;
         private final List<RepeatedSteps> folded;
         private final int[] lanes;
         private final int[] rows;
         private final List<Row> shown = new ArrayList<>();
         private final ImmutableIntArray.Builder steps = ImmutableIntArray.builder();
 
-        Selection(Sequence whole, Set<String> hidden, List<RepeatedSteps> folded) {
-            this.whole = whole;
+        Selection(Sequence full, Set<String> hidden, List<RepeatedSteps> folded) {
+            this.full = full;
             this.folded = folded;
-            lanes = new int[whole.lanes().size()];
+            lanes = new int[full.lanes().size()];
             int lane = 0;
             for (int i = 0; i < lanes.length; i++) {
-                lanes[i] = hidden.contains(whole.lanes().get(i).name()) ? -1 : lane++;
+                lanes[i] = hidden.contains(full.lanes().get(i).name()) ? -1 : lane++;
             }
-            rows = new int[whole.rows().size() + 1];
-            number();
+            rows = new int[full.rows().size() + 1];
+            numberRows();
         }
 
         /// A row for each repetition, and one for each other step, unless all of their hosts are hidden.
-        private void number() {
+        private void numberRows() {
             var next = folded.iterator();
             var repetition = next.hasNext() ? next.next() : null;
-            for (var row : whole.rows()) {
+            for (var row : full.rows()) {
                 int step = row.index();
                 rows[step] = shown.size();
                 if (repetition != null && repetition.contains(step)) {
@@ -75,7 +74,7 @@ public final class CondensedSequence {
                     add(step, row.lane(), row.title());
                 }
             }
-            rows[whole.rows().size()] = shown.size();
+            rows[full.rows().size()] = shown.size();
         }
 
         private boolean isHidden(int lane) {
@@ -85,7 +84,7 @@ public final class CondensedSequence {
         /// Steps of one host stand in its lane.
         private void add(RepeatedSteps repetition) {
             var hosts =
-                    whole.rows().subList(repetition.first(), repetition.last() + 1).stream()
+                    full.rows().subList(repetition.first(), repetition.last() + 1).stream()
                             .map(Row::lane)
                             .distinct()
                             .toList();
@@ -103,23 +102,25 @@ public final class CondensedSequence {
         }
 
         VisibleSequence condensed() {
-            var kept =
+            var visibleLanes =
                     IntStream.range(0, lanes.length)
                             .filter(i -> lanes[i] >= 0)
-                            .mapToObj(whole.lanes()::get)
+                            .mapToObj(full.lanes()::get)
                             .toList();
             var loop =
-                    whole.loop().isPresent()
-                            ? OptionalInt.of(rows[whole.loop().getAsInt()])
+                    full.loop().isPresent()
+                            ? OptionalInt.of(rows[full.loop().getAsInt()])
                             : OptionalInt.empty();
             return new VisibleSequence(
-                    new Sequence(kept, shown, arrows(), beside(), loop), steps.build(), false);
+                    new Sequence(visibleLanes, shown, arrows(), specificationRows(), loop),
+                    steps.build(),
+                    false);
         }
 
         private List<Arrow> arrows() {
-            return whole.arrows().stream()
+            return full.arrows().stream()
                     .filter(it -> lanes[it.from()] >= 0 && lanes[it.to()] >= 0)
-                    .filter(it -> !isWithin(it))
+                    .filter(it -> !isInsideFold(it))
                     .map(it ->
                             new Arrow(
                                     it.label(),
@@ -132,7 +133,7 @@ public final class CondensedSequence {
         }
 
         /// What is sent and received in one repetition is part of it, and so is what it leaves behind.
-        private boolean isWithin(Arrow arrow) {
+        private boolean isInsideFold(Arrow arrow) {
             return folded.stream()
                     .anyMatch(it ->
                             it.contains(arrow.sentAt())
@@ -140,8 +141,8 @@ public final class CondensedSequence {
                                             || arrow.fate() == Sequence.Fate.PENDING));
         }
 
-        private List<Row> beside() {
-            return whole.beside().stream()
+        private List<Row> specificationRows() {
+            return full.beside().stream()
                     .filter(row -> lanes[row.lane()] >= 0)
                     .filter(row -> folded.stream().noneMatch(it -> it.contains(row.index())))
                     .filter(row -> isShown(row.index()))

@@ -30,13 +30,13 @@ public final class SequenceView extends Region {
     private final TraceSelection model;
     private final ObservableValue<Palette> palette;
     private final SharpCanvas canvas = new SharpCanvas();
-    private final ScrollBar vertical = bar(Orientation.VERTICAL);
-    private final ScrollBar horizontal = bar(Orientation.HORIZONTAL);
+    private final ScrollBar vertical = scrollBar(Orientation.VERTICAL);
+    private final ScrollBar horizontal = scrollBar(Orientation.HORIZONTAL);
     private final Tooltip tip = new Tooltip();
     private Viewport viewport = Viewport.empty();
     private boolean contentChanged = true;
     private boolean selectionChanged;
-    private boolean moving;
+    private boolean updatingScrollBars;
 
     public SequenceView(TraceSelection model, ObservableValue<Palette> palette) {
         this.model = model;
@@ -46,15 +46,15 @@ public final class SequenceView extends Region {
         setMinSize(0, 0);
         tip.setWrapText(true);
         tip.setMaxWidth(520);
-        canvas.setOnMousePressed(event -> press(event));
-        canvas.setOnMouseMoved(this::hover);
+        canvas.setOnMousePressed(event -> onMousePressed(event));
+        canvas.setOnMouseMoved(this::onMouseMoved);
         canvas.setOnMouseExited(_ -> Tooltip.uninstall(canvas, tip));
-        setOnScroll(this::scroll);
+        setOnScroll(this::onScroll);
         vertical.valueProperty()
-                .subscribe(y -> move(viewport.scrolled(viewport.x(), y.doubleValue())));
+                .subscribe(y -> setViewport(viewport.scrolled(viewport.x(), y.doubleValue())));
         horizontal
                 .valueProperty()
-                .subscribe(x -> move(viewport.scrolled(x.doubleValue(), viewport.y())));
+                .subscribe(x -> setViewport(viewport.scrolled(x.doubleValue(), viewport.y())));
         model.sequenceProperty().subscribe(_ -> invalidate());
         model.foldedProperty().subscribe(_ -> invalidate());
         model.failingProperty().subscribe(_ -> invalidate());
@@ -69,15 +69,15 @@ public final class SequenceView extends Region {
     }
 
     private void zoomIn() {
-        move(revealing(viewport.zoomed(viewport.zoom() * 1.2)));
+        setViewport(scrolledToSelection(viewport.zoomed(viewport.zoom() * 1.2)));
     }
 
     private void zoomOut() {
-        move(revealing(viewport.zoomed(viewport.zoom() / 1.2)));
+        setViewport(scrolledToSelection(viewport.zoomed(viewport.zoom() / 1.2)));
     }
 
     private void fit() {
-        move(viewport.fitted());
+        setViewport(viewport.fitted());
     }
 
     /// Buttons that choose its hosts and its size, for the head above it.
@@ -93,7 +93,7 @@ public final class SequenceView extends Region {
         return buttons;
     }
 
-    private static ScrollBar bar(Orientation orientation) {
+    private static ScrollBar scrollBar(Orientation orientation) {
         var bar = new ScrollBar();
         bar.setOrientation(orientation);
         bar.setMin(0);
@@ -116,16 +116,16 @@ public final class SequenceView extends Region {
         return viewport.layout().content();
     }
 
-    private Viewport revealing(Viewport from) {
+    private Viewport scrolledToSelection(Viewport from) {
         return from.revealing(from.layout().content().near(model.selectedProperty().get()));
     }
 
-    private void press(MouseEvent event) {
+    private void onMousePressed(MouseEvent event) {
         requestFocus();
         model.select(content().step(viewport.rowAt(canvas.y(event))));
     }
 
-    private void hover(MouseEvent event) {
+    private void onMouseMoved(MouseEvent event) {
         int index = content().step(viewport.rowAt(canvas.y(event)));
         if (index < 0 || index >= model.stepsProperty().get().size()) {
             Tooltip.uninstall(canvas, tip);
@@ -137,11 +137,11 @@ public final class SequenceView extends Region {
         Tooltip.install(canvas, tip);
     }
 
-    private void scroll(ScrollEvent event) {
+    private void onScroll(ScrollEvent event) {
         if (event.isControlDown()) {
-            move(viewport.zoomed(viewport.zoom() * (event.getDeltaY() > 0 ? 1.1 : 1 / 1.1)));
+            setViewport(viewport.zoomed(viewport.zoom() * (event.getDeltaY() > 0 ? 1.1 : 1 / 1.1)));
         } else {
-            move(
+            setViewport(
                     viewport.scrolled(
                             viewport.x() - event.getDeltaX() / viewport.zoom(),
                             viewport.y() - event.getDeltaY() / viewport.zoom()));
@@ -149,27 +149,27 @@ public final class SequenceView extends Region {
         event.consume();
     }
 
-    private void move(Viewport next) {
-        if (!moving) {
-            moving = true; // Updating the scroll bars calls this method again.
+    private void setViewport(Viewport next) {
+        if (!updatingScrollBars) {
+            updatingScrollBars = true; // Updating the scroll bars calls this method again.
             viewport = next;
             update(vertical, next.maxY(), next.area().getHeight(), next.y());
             update(horizontal, next.maxX(), next.area().getWidth(), next.x());
-            moving = false;
+            updatingScrollBars = false;
             requestLayout();
         }
     }
 
-    private static void update(ScrollBar bar, double most, double room, double value) {
-        bar.setVisible(most > 0.5);
-        bar.setMax(Math.max(0, most));
-        bar.setVisibleAmount(most <= 0 ? 1 : most * room / (most + room));
-        bar.setBlockIncrement(Math.max(48, room - 96));
+    private static void update(ScrollBar bar, double maximum, double visibleSize, double value) {
+        bar.setVisible(maximum > 0.5);
+        bar.setMax(Math.max(0, maximum));
+        bar.setVisibleAmount(maximum <= 0 ? 1 : maximum * visibleSize / (maximum + visibleSize));
+        bar.setBlockIncrement(Math.max(48, visibleSize - 96));
         bar.setValue(value);
     }
 
     private void paint() {
-        var g = canvas.brush();
+        var g = canvas.graphics();
         g.clearRect(0, 0, getWidth(), getHeight());
         g.save();
         g.scale(viewport.zoom(), viewport.zoom());
@@ -199,14 +199,20 @@ public final class SequenceView extends Region {
             var content = contentChanged ? CondensedSequence.of(model) : content();
             contentChanged = false;
             selectionChanged = false;
-            move(revealing(viewport.showing(content, getWidth(), getHeight())));
+            setViewport(scrolledToSelection(viewport.showing(content, getWidth(), getHeight())));
         }
-        canvas.fill(getWidth(), getHeight());
+        canvas.setLogicalSize(getWidth(), getHeight());
         double header = SequenceLayout.HEADER * viewport.zoom();
         vertical.resizeRelocate(
-                getWidth() - Viewport.BAR, header, Viewport.BAR, getHeight() - header);
+                getWidth() - Viewport.SCROLL_BAR_SIZE,
+                header,
+                Viewport.SCROLL_BAR_SIZE,
+                getHeight() - header);
         horizontal.resizeRelocate(
-                0, getHeight() - Viewport.BAR, getWidth() - Viewport.BAR, Viewport.BAR);
+                0,
+                getHeight() - Viewport.SCROLL_BAR_SIZE,
+                getWidth() - Viewport.SCROLL_BAR_SIZE,
+                Viewport.SCROLL_BAR_SIZE);
         paint();
     }
 }

@@ -18,7 +18,7 @@ record Viewport(
         SequenceLayout layout, double width, double height, double zoom, double x, double y) {
 
     /// The thickness of a scroll bar.
-    static final double BAR = 8;
+    static final double SCROLL_BAR_SIZE = 8;
 
     private static final double MIN_ZOOM = 0.4;
     private static final double MAX_ZOOM = 2.5;
@@ -37,7 +37,7 @@ record Viewport(
     }
 
     double maxX() {
-        return Math.max(0, layout.width() - (width - BAR) / zoom);
+        return Math.max(0, layout.width() - (width - SCROLL_BAR_SIZE) / zoom);
     }
 
     double maxY() {
@@ -57,7 +57,7 @@ record Viewport(
     /// Lays the diagram out again, keeping the same row at the top.
     private Viewport laidOut(
             VisibleSequence content, double newWidth, double newHeight, double newZoom) {
-        var next = SequenceLayout.fitting(content, (newWidth - BAR) / newZoom);
+        var next = SequenceLayout.fitting(content, (newWidth - SCROLL_BAR_SIZE) / newZoom);
         int row = layout.rowNear(y);
         double top =
                 row < 0 || row >= next.bands().size()
@@ -99,15 +99,16 @@ record Viewport(
         double top = Math.max(y, band.bottom() + context - area.getHeight());
         top = Math.min(top, band.top() - context);
         top = Math.max(top, band.box().getMaxY() - area.getHeight());
-        double left = Math.max(x, band.box().getMaxX() + 2 * BAR - area.getWidth());
-        return scrolled(Math.min(left, band.box().getMinX() - layout.gutter() - 3 * BAR), top);
+        double left = Math.max(x, band.box().getMaxX() + 2 * SCROLL_BAR_SIZE - area.getWidth());
+        return scrolled(
+                Math.min(left, band.box().getMinX() - layout.gutter() - 3 * SCROLL_BAR_SIZE), top);
     }
 
     /// Returns the row at a height in the pane, or -1 if there is none.
     int rowAt(double paneY) {
-        double at = paneY / zoom - HEADER + y;
-        int row = layout.rowNear(at);
-        return at < y || row < 0 || at >= layout.bands().get(row).bottom() ? -1 : row;
+        double layoutY = paneY / zoom - HEADER + y;
+        int row = layout.rowNear(layoutY);
+        return layoutY < y || row < 0 || layoutY >= layout.bands().get(row).bottom() ? -1 : row;
     }
 
     /// Returns the complete text of the message label at a point in the pane.

@@ -17,8 +17,8 @@ class ExplorationTreeTest {
     private final ExplorationTree tree = new ExplorationTree(trace.initial());
 
     @Test
-    void goingBackKeepsTheWayForward() {
-        walk();
+    void steppingBackKeepsLaterStatesOnThePath() {
+        takeAllSteps();
         tree.back();
         tree.back();
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
@@ -28,47 +28,47 @@ class ExplorationTreeTest {
     }
 
     @Test
-    void anotherStepIsABranchAndTheOldOneStays() {
-        walk();
+    void differentStepCreatesABranchAndKeepsTheOldOne() {
+        takeAllSteps();
         var end = tree.current();
-        tree.go(tree.path().get(1));
+        tree.moveTo(tree.path().get(1));
         tree.step(new Offer(trace.transitions().get(3), false));
         assertEquals(List.of(0, 1, 2), depths());
         assertEquals(6, tree.count());
-        tree.go(end);
+        tree.moveTo(end);
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
     }
 
     @Test
-    void theSameStepLeadsToTheSameVisit() {
-        walk();
+    void repeatingAStepReusesItsNode() {
+        takeAllSteps();
         var end = tree.current();
-        tree.go(tree.roots().getFirst());
-        walk();
+        tree.moveTo(tree.roots().getFirst());
+        takeAllSteps();
         assertSame(end, tree.current());
         assertEquals(5, tree.count());
     }
 
     @Test
-    void anotherInitialStateIsAnotherRoot() {
-        walk();
-        tree.begin(trace.last());
+    void differentInitialStateAddsARoot() {
+        takeAllSteps();
+        tree.moveToRoot(trace.last());
         assertEquals(2, tree.roots().size());
-        tree.begin(trace.initial());
+        tree.moveToRoot(trace.initial());
         assertEquals(2, tree.roots().size());
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
     }
 
     @Test
-    void aFollowedTraceLiesAhead() {
-        var way = tree.follow(trace);
-        assertEquals(5, way.size());
+    void addingATraceSelectsItsInitialState() {
+        var nodes = tree.addTrace(trace);
+        assertEquals(5, nodes.size());
         assertEquals(0, tree.current().depth());
         assertEquals(List.of(0, 1, 2, 3, 4), depths());
-        assertEquals(trace, way.getLast().trace());
+        assertEquals(trace, nodes.getLast().trace());
     }
 
-    private void walk() {
+    private void takeAllSteps() {
         trace.transitions().forEach(it -> tree.step(new Offer(it, false)));
     }
 

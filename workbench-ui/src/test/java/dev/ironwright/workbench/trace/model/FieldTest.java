@@ -20,7 +20,7 @@ class FieldTest {
     record Learner(Set<Integer> heard, Map<String, Vote> votes, List<String> log) {}
 
     @Test
-    void onlyTheComponentThatChangedIsMarked() {
+    void onlyTheChangedRecordComponentIsMarked() {
         assertEquals(
                 """
                 * promised 1 → 2
@@ -30,7 +30,7 @@ class FieldTest {
     }
 
     @Test
-    void aShortValueIsShownWhole() {
+    void shortValueIsShownOnOneLine() {
         assertEquals(
                 """
                   promised 1
@@ -42,7 +42,7 @@ class FieldTest {
     }
 
     @Test
-    void aLongValueIsTakenApart() {
+    void longValueIsExpandedIntoItsComponents() {
         var before = new Acceptor(1, Optional.of(new Vote(1, "a value of more than 36 letters")));
         var after = new Acceptor(1, Optional.of(new Vote(2, "a value of more than 36 letters")));
         assertEquals(
@@ -56,7 +56,7 @@ class FieldTest {
     }
 
     @Test
-    void setsAndMapsSayWhatCameAndWent() {
+    void setsAndMapsMarkAddedAndRemovedElements() {
         var before =
                 new Learner(Set.of(1, 2), new TreeMap<>(Map.of("a", new Vote(1, "A"))), List.of());
         var after =
@@ -75,7 +75,7 @@ class FieldTest {
     }
 
     @Test
-    void anUnchangedValueIsTakenApartOnlyWhenItIsVeryLong() {
+    void unchangedValueIsExpandedOnlyWhenVeryLong() {
         var log = List.of("a".repeat(30), "b".repeat(30));
         var state = new Learner(Set.of(), Map.of(), log);
         assertEquals(
@@ -91,14 +91,14 @@ class FieldTest {
     }
 
     @Test
-    void anInitialStateHasNothingChanged() {
+    void initialStateHasNoChangedFields() {
         var lines = Field.compare(Optional.empty(), new Acceptor(0, Optional.empty()));
         assertEquals(false, Field.changed(lines));
         assertEquals(2, lines.size());
     }
 
     @Test
-    void aStateThatIsNoRecordIsOneLine() {
+    void nonRecordStateIsShownOnOneLine() {
         assertEquals("*  IDLE → BUSY", compare("IDLE", "BUSY"));
     }
 

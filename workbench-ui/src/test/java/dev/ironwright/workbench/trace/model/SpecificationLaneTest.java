@@ -36,19 +36,19 @@ class SpecificationLaneTest {
                                             List.of(new Difference("laps", "2", "3"))))));
 
     @Test
-    void theSpecificationHasALaneOfItsOwn() {
-        var alone = Sequencer.of(Relays.lostToken(), Relays.instance());
-        var both = lane.in(alone);
+    void refinementDiagramAddsALaneForTheSpecification() {
+        var withoutLane = Sequencer.of(Relays.lostToken(), Relays.instance());
+        var withLane = lane.addTo(withoutLane);
         assertEquals(
                 List.of("runner0", "runner1", "specification"),
-                both.lanes().stream().map(Sequence.Lane::name).toList());
+                withLane.lanes().stream().map(Sequence.Lane::name).toList());
         assertEquals(
                 List.of(new Sequence.Row(2, 2, "Take"), new Sequence.Row(4, 2, "not allowed")),
-                both.beside());
+                withLane.beside());
     }
 
     @Test
-    void theStateSaysWhatItStandsForAndWhatWasAllowedInstead() {
+    void cardsShowTheAbstractStateAndTheAllowedAlternative() {
         assertEquals(List.of(Optional.empty(), Optional.of("0")), List.of(before(1), before(2)));
         var last = lane.cards(4);
         assertEquals(

@@ -38,7 +38,7 @@ class CondensedSequenceTest {
         return rows;
     }
 
-    private static Sequence whole() {
+    private static Sequence fullSequence() {
         var lanes = List.of(new Lane("a0", 0), new Lane("b0", 1), new Lane("c0", 2));
         var rows = new ArrayList<Row>();
         for (int i = 0; i < TITLES.size(); i++) {
@@ -53,16 +53,17 @@ class CondensedSequenceTest {
     }
 
     @Test
-    void roundsAreFoundByTheirActions() {
-        var found = RepeatedSteps.in(steps());
+    void repetitionsAreDetectedByActionNameIgnoringArguments() {
+        var found = RepeatedSteps.findAll(steps());
         assertEquals(List.of(new RepeatedSteps(2, 11, List.of("Beat", "Hear"))), found);
         assertEquals("5 × (Beat, Hear)", found.getFirst().title());
         assertEquals("a0, b0", found.getFirst().hosts(steps()));
     }
 
     @Test
-    void repeatedStepsHaveOneRow() {
-        var condensed = CondensedSequence.of(whole(), Set.of(), RepeatedSteps.in(steps()));
+    void repeatedStepsCollapseIntoOneRow() {
+        var condensed =
+                CondensedSequence.of(fullSequence(), Set.of(), RepeatedSteps.findAll(steps()));
         assertEquals(
                 List.of(
                         new Row(0, -1, "Initial state"),
@@ -82,8 +83,8 @@ class CondensedSequenceTest {
     }
 
     @Test
-    void hiddenHostsTakeTheirStepsAndPacketsAlong() {
-        var condensed = CondensedSequence.of(whole(), Set.of("b0"), List.of());
+    void hidingAHostHidesItsStepsAndPackets() {
+        var condensed = CondensedSequence.of(fullSequence(), Set.of("b0"), List.of());
         assertEquals(
                 List.of("a0", "c0"),
                 condensed.sequence().lanes().stream().map(Lane::name).toList());
@@ -95,21 +96,22 @@ class CondensedSequenceTest {
     }
 
     @Test
-    void repeatedStepsOfOneHostStandInItsLaneAndGoWithIt() {
+    void collapsedStepsOfOneHostAppearInItsLaneUnlessItIsHidden() {
         var beats = List.of(new RepeatedSteps(2, 11, List.of("Beat")));
         var rows = new ArrayList<Row>();
-        whole().rows()
+        fullSequence()
+                .rows()
                 .forEach(it ->
                         rows.add(
                                 new Row(
                                         it.index(),
                                         beats.getFirst().contains(it.index()) ? 1 : it.lane(),
                                         it.title())));
-        var whole = new Sequence(whole().lanes(), rows, List.of());
+        var fullSequence = new Sequence(fullSequence().lanes(), rows, List.of());
         assertEquals(
                 new Row(2, 1, "10 × Beat"),
-                CondensedSequence.of(whole, Set.of(), beats).sequence().rows().get(2));
-        var without = CondensedSequence.of(whole, Set.of("b0"), beats);
-        assertEquals(List.of(0, 1, 12, 13), without.steps().asList());
+                CondensedSequence.of(fullSequence, Set.of(), beats).sequence().rows().get(2));
+        var condensed = CondensedSequence.of(fullSequence, Set.of("b0"), beats);
+        assertEquals(List.of(0, 1, 12, 13), condensed.steps().asList());
     }
 }

@@ -45,7 +45,7 @@ class ViewportTest {
     }
 
     @Test
-    void aClickFindsItsRowAtAnyZoom() {
+    void clickMapsToTheCorrectRowAtAnyZoom() {
         for (double zoom : new double[] {0.5, 1, 2}) {
             var viewport = viewport(3, 100).zoomed(zoom).revealing(50);
             double y = (box(viewport, 50).getCenterY() - viewport.y() + HEADER) * zoom;
@@ -57,7 +57,7 @@ class ViewportTest {
     }
 
     @Test
-    void hoveringFindsTheLabel() {
+    void hoveringOverAMessageReturnsItsLabel() {
         var viewport = viewport(3, 5);
         var label = viewport.layout().bands().get(1).captions().getFirst().label().bounds();
         assertEquals(
@@ -66,16 +66,16 @@ class ViewportTest {
     }
 
     @Test
-    void aSelectedStepIsScrolledIntoView() {
-        var there = viewport(40, 10_000).revealing(9030);
-        assertTrue(there.area().contains(box(there, 9030)));
-        assertEquals(there, there.revealing(9030));
-        assertEquals(0, there.revealing(0).y());
-        assertEquals(0, there.revealing(0).x());
+    void selectedStepIsScrolledIntoView() {
+        var scrolled = viewport(40, 10_000).revealing(9030);
+        assertTrue(scrolled.area().contains(box(scrolled, 9030)));
+        assertEquals(scrolled, scrolled.revealing(9030));
+        assertEquals(0, scrolled.revealing(0).y());
+        assertEquals(0, scrolled.revealing(0).x());
     }
 
     @Test
-    void scrollingStopsAtTheEnds() {
+    void scrollingIsClampedToTheDiagram() {
         var viewport = viewport(3, 100);
         assertEquals(0, viewport.scrolled(-50, -50).y());
         assertEquals(viewport.maxY(), viewport.scrolled(0, 1e9).y());
@@ -84,7 +84,7 @@ class ViewportTest {
     }
 
     @Test
-    void theWholeTraceFitsWhenItCan() {
+    void zoomToFitShowsAShortTraceWithoutScrolling() {
         assertEquals(0, viewport(3, 12).fitted().maxY());
         assertEquals(1, viewport(3, 2).fitted().zoom());
     }
