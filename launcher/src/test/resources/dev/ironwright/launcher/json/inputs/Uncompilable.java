@@ -1,0 +1,3 @@
+public class Uncompilable {
+    int number = "text";
+}
