@@ -1,11 +1,10 @@
 package dev.ironwright.invariants;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -14,11 +13,9 @@ import java.lang.constant.ConstantDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,15 +28,11 @@ import java.util.stream.Stream;
 public final class Mentions {
 
     private final Set<String> seen = new HashSet<>();
-    private final ArrayDeque<Member> waiting = new ArrayDeque<>();
-    private final Map<String, Optional<ClassModel>> classes = new HashMap<>();
-    private final ClassLoader loader;
-    private final String root;
+    private final ArrayDeque<Member> pending = new ArrayDeque<>();
+    private final ClassIndex index;
 
-    private Mentions(Class<?> model) {
-        loader = model.getClassLoader();
-        var name = model.getPackageName();
-        root = name.isEmpty() ? "" : name.replace('.', '/') + "/";
+    private Mentions(Class<?> protocol) {
+        index = new ClassIndex(protocol);
     }
 
     private record Member(String owner, String name) {}
@@ -47,21 +40,20 @@ public final class Mentions {
     /// Collects the references of a class and of all model code that it calls.
     public static Mentions by(Class<?> type, Instance instance) {
         var mentions = new Mentions(instance.model().type());
-        mentions.addAll(type.getName().replace('.', '/'));
-        mentions.follow();
+        mentions.addAllMethods(ClassFiles.internalName(type));
+        mentions.scanPending();
         return mentions;
     }
 
     /// Returns true if the scanned code calls a constructor of this type.
     public boolean make(Class<?> type) {
-        return seen.contains(type.getName().replace('.', '/') + ".<init>");
+        return seen.contains(ClassFiles.internalName(type) + ".<init>");
     }
 
     /// Returns true if the scanned code references a method or record component of this type.
     public boolean read(Class<?> type) {
         return Arrays.stream(type.getDeclaredMethods())
-                .anyMatch(
-                        it -> seen.contains(type.getName().replace('.', '/') + "." + it.getName()));
+                .anyMatch(it -> seen.contains(ClassFiles.internalName(type) + "." + it.getName()));
     }
 
     /// Returns the names that no claim references, as `Host.field`, `Message packets` or
@@ -69,36 +61,38 @@ public final class Mentions {
     public static Optional<List<String>> unmentioned(Instance instance) {
         var mentions = new Mentions(instance.model().type());
         for (var claim : instance.model().claims()) {
-            mentions.addAll(claim.record().getName().replace('.', '/'));
+            mentions.addAllMethods(ClassFiles.internalName(claim.record()));
         }
-        mentions.follow();
-        return mentions.classes.containsValue(Optional.<ClassModel>empty())
+        mentions.scanPending();
+        return mentions.index.hasMissingClassFiles()
                 ? Optional.empty()
-                : Optional.of(mentions.missing(instance));
+                : Optional.of(mentions.unmentionedNames(instance));
     }
 
-    private List<String> missing(Instance instance) {
+    private List<String> unmentionedNames(Instance instance) {
         var missing = new LinkedHashSet<String>();
         for (int host = 0; host < instance.hosts().size(); host++) {
-            fields(instance.role(host).state(), missing);
+            addUnmentionedFields(instance.role(host).state(), missing);
         }
-        instance.setup().shared().forEach(value -> fields(value.getClass(), missing));
-        instance.setup().ghost().ifPresent(value -> fields(value.getClass(), missing));
-        messages(instance, missing);
-        fields(instance.bounds().getClass(), "Bounds", missing);
+        instance.setup().shared().forEach(value -> addUnmentionedFields(value.getClass(), missing));
+        instance.setup()
+                .ghost()
+                .ifPresent(value -> addUnmentionedFields(value.getClass(), missing));
+        addUnmentionedMessages(instance, missing);
+        addUnmentionedFields(instance.bounds().getClass(), "Bounds", missing);
         return List.copyOf(missing);
     }
 
-    private void fields(Class<?> type, Set<String> missing) {
-        fields(type, type.getSimpleName(), missing);
+    private void addUnmentionedFields(Class<?> type, Set<String> missing) {
+        addUnmentionedFields(type, type.getSimpleName(), missing);
     }
 
-    private void fields(Class<?> type, String name, Set<String> missing) {
-        var owner = type.getName().replace('.', '/');
+    private void addUnmentionedFields(Class<?> type, String name, Set<String> missing) {
+        var owner = ClassFiles.internalName(type);
         var components = type.getRecordComponents();
         for (int i = 0; components != null && i < components.length; i++) {
             if (name.equals("Bounds") && components[i].getType().isRecord()) {
-                fields(components[i].getType(), name, missing);
+                addUnmentionedFields(components[i].getType(), name, missing);
             } else if (!seen.contains(owner + "." + components[i].getName())) {
                 missing.add(name + "." + components[i].getName());
             }
@@ -106,28 +100,29 @@ public final class Mentions {
     }
 
     /// Adds the message types that no claim quantifies over.
-    private static void messages(Instance instance, Set<String> missing) {
-        var ranged =
+    private static void addUnmentionedMessages(Instance instance, Set<String> missing) {
+        var quantified =
                 instance.model().claims().stream()
                         .flatMap(claim ->
                                 Stream.concat(
                                         claim.components().stream(), claim.witness().stream()))
-                        .flatMap(component -> message(component).stream())
+                        .flatMap(component -> messageType(component).stream())
                         .toList();
         instance.model().actions().stream()
                 .flatMap(action -> action.message().stream())
-                .flatMap(Mentions::single)
-                .filter(message -> ranged.stream().noneMatch(it -> it.isAssignableFrom(message)))
+                .flatMap(Mentions::concreteTypes)
+                .filter(message ->
+                        quantified.stream().noneMatch(it -> it.isAssignableFrom(message)))
                 .forEach(message -> missing.add(message.getSimpleName() + " packets"));
     }
 
-    private static Stream<Class<?>> single(Class<?> message) {
+    private static Stream<Class<?>> concreteTypes(Class<?> message) {
         return message.isSealed()
-                ? Arrays.stream(message.getPermittedSubclasses()).flatMap(Mentions::single)
+                ? Arrays.stream(message.getPermittedSubclasses()).flatMap(Mentions::concreteTypes)
                 : Stream.of(message);
     }
 
-    private static Optional<Class<?>> message(Component component) {
+    private static Optional<Class<?>> messageType(Component component) {
         return switch (component) {
             case Component.Packets(var message) -> Optional.of(message);
             case Component.AllPackets(var message) -> Optional.of(message);
@@ -137,42 +132,28 @@ public final class Mentions {
         };
     }
 
-    private void addAll(String owner) {
-        parsed(owner)
+    private void addAllMethods(String owner) {
+        index.classFile(owner)
                 .ifPresent(model ->
-                        model.methods().forEach(m -> add(owner, m.methodName().stringValue())));
+                        model.methods()
+                                .forEach(m -> addMember(owner, m.methodName().stringValue())));
     }
 
-    private void add(String owner, String name) {
-        if (isOfModel(owner) && seen.add(owner + "." + name)) {
-            waiting.add(new Member(owner, name));
+    private void addMember(String owner, String name) {
+        if (index.isModelClass(owner) && seen.add(owner + "." + name)) {
+            pending.add(new Member(owner, name));
         }
     }
 
-    /// The model is its package and, if it has a class loader of its own, all classes of that.
-    private boolean isOfModel(String owner) {
-        if (root.isEmpty() ? owner.indexOf('/') < 0 : owner.startsWith(root)) {
-            return true;
-        }
-        try {
-            return !owner.startsWith("[")
-                    && !loader.equals(Instance.class.getClassLoader())
-                    && loader.equals(
-                            Class.forName(owner.replace('/', '.'), false, loader).getClassLoader());
-        } catch (ClassNotFoundException | LinkageError _) {
-            return false;
+    private void scanPending() {
+        while (!pending.isEmpty()) {
+            var next = pending.removeFirst();
+            index.classFile(next.owner).ifPresent(model -> scanMethods(model, next));
         }
     }
 
-    private void follow() {
-        while (!waiting.isEmpty()) {
-            var next = waiting.removeFirst();
-            parsed(next.owner).ifPresent(model -> follow(model, next));
-        }
-    }
-
-    /// A call to an interface may arrive in any class of the package; accessors are called directly.
-    private void follow(ClassModel model, Member member) {
+    /// Adds the members that the methods with this name use. Overloads are not distinguished.
+    private void scanMethods(ClassModel model, Member member) {
         for (var method : model.methods()) {
             if (!method.methodName().stringValue().equals(member.name)) {
                 continue;
@@ -182,11 +163,11 @@ public final class Mentions {
                             code.forEach(element -> {
                                 switch (element) {
                                     case InvokeInstruction call ->
-                                            add(
+                                            addMember(
                                                     call.owner().asInternalName(),
                                                     call.name().stringValue());
                                     case FieldInstruction field ->
-                                            add(
+                                            addMember(
                                                     field.owner().asInternalName(),
                                                     field.name().stringValue());
                                     case InvokeDynamicInstruction lambda ->
@@ -199,22 +180,7 @@ public final class Mentions {
 
     private void addHandle(ConstantDesc argument) {
         if (argument instanceof DirectMethodHandleDesc handle) {
-            var owner = handle.owner().descriptorString();
-            add(owner.substring(1, owner.length() - 1), handle.methodName());
-        }
-    }
-
-    private Optional<ClassModel> parsed(String owner) {
-        return classes.computeIfAbsent(owner, this::parse);
-    }
-
-    private Optional<ClassModel> parse(String owner) {
-        try (var bytes = loader.getResourceAsStream(owner + ".class")) {
-            return bytes == null
-                    ? Optional.empty()
-                    : Optional.of(ClassFile.of().parse(bytes.readAllBytes()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            addMember(ClassFiles.internalName(handle.owner()), handle.methodName());
         }
     }
 }

@@ -8,20 +8,21 @@ import com.google.common.cache.LoadingCache;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.model.Model;
 
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
-import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -29,16 +30,13 @@ import java.util.stream.Stream;
 
 /// A SHA-256 digest of all classes that a model refers to, directly or indirectly.
 ///
-/// Nested classes and libraries are included. Debug information, the JDK, Guava and the
-/// modelling API are not. A mismatch only costs a recheck, so the digest errs on that side.
+/// Nested classes and libraries are included. Debug information and the
+/// [platform][ClassIndex#isPlatform] are not. A mismatch only costs a recheck, so the digest
+/// covers more than the model classes that the other analyses read.
 final class CodeDigest {
 
     /// Increment when the checker finds other states or verdicts for unchanged model code.
     private static final int SEMANTICS = 1;
-
-    private static final Pattern DESCRIPTOR = Pattern.compile("L([^;<>()\\[:. ]+)[;<]");
-    private static final Pattern PLATFORM =
-            Pattern.compile("(java|com/google/common|org/jspecify|dev/ironwright/protocols)/");
 
     /// Members through which code can depend on more than the classes that it names.
     private static final Pattern EXTERNAL_INPUT =
@@ -81,12 +79,13 @@ final class CodeDigest {
         if (hasInstanceFields(model.type())) {
             return Optional.empty();
         }
-        var loader = model.type().getClassLoader();
+        return of(model.type().getClassLoader(), ClassIndex.roots(model));
+    }
+
+    /// Returns the digest of the root classes and of all classes that they refer to; empty if a
+    /// root is missing, or if a class is unreadable or may read external input.
+    static Optional<String> of(ClassLoader loader, SortedSet<String> roots) {
         var parts = PARTS.getUnchecked(loader);
-        var roots = new TreeSet<>(List.of(name(model.type())));
-        model.actions().forEach(action -> roots.add(name(action.record())));
-        model.claims().forEach(claim -> roots.add(name(claim.record())));
-        model.limits().forEach(limit -> roots.add(name(limit.record())));
         var seen = new TreeSet<>(roots);
         var queue = new ArrayDeque<>(roots);
         var digest = Hashing.sha256().newHasher().putInt(SEMANTICS).putInt(roots.size());
@@ -108,14 +107,10 @@ final class CodeDigest {
                 .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    private static String name(Class<?> type) {
-        return type.getName().replace('.', '/');
-    }
-
     private static Part read(ClassLoader loader, String name) {
-        try (var in = loader.getResourceAsStream(name + ".class")) {
-            return in == null ? MISSING : parse(in.readAllBytes());
-        } catch (IOException | IllegalArgumentException _) {
+        try {
+            return ClassFiles.read(loader, name).map(CodeDigest::parse).orElse(MISSING);
+        } catch (UncheckedIOException | IllegalArgumentException _) {
             return OPAQUE;
         }
     }
@@ -124,20 +119,14 @@ final class CodeDigest {
         var code =
                 WITHOUT_DEBUG.transformClass(
                         WITHOUT_DEBUG.parse(classFile), ClassTransform.ACCEPT_ALL);
-        var references = new TreeSet<String>();
-        for (var entry : WITHOUT_DEBUG.parse(code).constantPool()) {
+        var stripped = WITHOUT_DEBUG.parse(code);
+        for (var entry : stripped.constantPool()) {
             if (entry instanceof MemberRefEntry member && readsExternalInput(member)) {
                 return OPAQUE;
-            } else if (entry instanceof ClassEntry type) {
-                references.add(type.asInternalName());
-            } else if (entry instanceof Utf8Entry text) {
-                DESCRIPTOR
-                        .matcher(text.stringValue())
-                        .results()
-                        .forEach(match -> references.add(match.group(1)));
             }
         }
-        references.removeIf(name -> name.startsWith("[") || PLATFORM.matcher(name).lookingAt());
+        var references = ClassFiles.references(stripped);
+        references.removeIf(ClassIndex::isPlatform);
         return new Part(Hashing.sha256().hashBytes(code), List.copyOf(references), false);
     }
 

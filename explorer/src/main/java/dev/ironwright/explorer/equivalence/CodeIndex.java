@@ -4,20 +4,18 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 
 import dev.ironwright.protocols.Picture;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.attribute.SignatureAttribute;
-import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -32,7 +30,6 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,9 +43,6 @@ import java.util.regex.Pattern;
 /// Methods are matched by name and descriptor, which includes every override.
 final class CodeIndex {
 
-    private static final Pattern LIBRARY =
-            Pattern.compile(
-                    "\\[.*|(javax?|javafx|jdk|sun|com.google|org.(pcollections|junit|jspecify))[./].*");
     private static final Pattern COLLECTION =
             Pattern.compile(".*(Set|Map|Collection|Iterable|Multiset|Multimap|Table)");
 
@@ -92,43 +86,14 @@ final class CodeIndex {
     private final ListMultimap<String, Site> reads = ArrayListMultimap.create();
     private final List<Site> extractions = new ArrayList<>();
 
-    CodeIndex(Class<?> protocol, Set<Class<?>> roots) {
-        var home = protocol.getPackageName().replace('.', '/') + "/";
-        var pending = new ArrayDeque<String>();
-        roots.forEach(root -> pending.add(internalName(root)));
-        var seen = new HashSet<>(pending);
-        while (!pending.isEmpty()) {
-            var type = parse(protocol, pending.remove());
-            if (type == null) {
-                continue;
-            }
-            add(type);
-            for (var entry : type.constantPool()) {
-                if (entry instanceof ClassEntry used
-                        && isModelCode(used.asInternalName(), home)
-                        && seen.add(used.asInternalName())) {
-                    pending.add(used.asInternalName());
-                }
-            }
-        }
-    }
-
-    static String internalName(Class<?> type) {
-        return type.getName().replace('.', '/');
-    }
-
-    static String internalName(ClassDesc type) {
-        var descriptor = type.descriptorString();
-        return descriptor.substring(1, descriptor.length() - 1);
-    }
-
-    static boolean isLibrary(String className) {
-        return LIBRARY.matcher(className).matches();
+    /// @param roots the internal names of the model's entry points
+    CodeIndex(Class<?> protocol, Set<String> roots) {
+        new ClassIndex(protocol).reachableFrom(roots).forEach(this::add);
     }
 
     static boolean isCollection(ClassDesc type) {
         return type.isClassOrInterface()
-                && isLibrary(internalName(type))
+                && ClassIndex.isKnownLibrary(ClassFiles.internalName(type))
                 && COLLECTION.matcher(type.displayName()).matches();
     }
 
@@ -144,24 +109,11 @@ final class CodeIndex {
         return (MethodTypeDesc) call.bootstrapArgs().get(2);
     }
 
-    private static boolean isModelCode(String name, String home) {
-        return name.startsWith(home)
-                || name.startsWith("dev/ironwright/samples/")
-                || !name.startsWith("dev/ironwright/") && !isLibrary(name);
-    }
-
-    private static @Nullable ClassModel parse(Class<?> protocol, String name) {
-        try (var bytes = protocol.getClassLoader().getResourceAsStream(name + ".class")) {
-            return bytes == null ? null : ClassFile.of().parse(bytes.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private void add(ClassModel type) {
         classes.put(type.thisClass().asInternalName(), type);
         if (type.interfaces().stream()
-                .anyMatch(it -> it.asInternalName().equals(internalName(Picture.class)))) {
+                .anyMatch(
+                        it -> it.asInternalName().equals(ClassFiles.internalName(Picture.class)))) {
             return;
         }
         for (var method : type.methods()) {
@@ -216,13 +168,13 @@ final class CodeIndex {
         return target != null
                 && function.typeSymbol().parameterCount() > 0
                 && modifies(
-                        internalName(target.owner()),
+                        ClassFiles.internalName(target.owner()),
                         target.methodName(),
                         target.lookupDescriptor());
     }
 
     private boolean modifies(String owner, String name, String descriptor) {
-        if (isLibrary(owner)) {
+        if (ClassIndex.isKnownLibrary(owner)) {
             return MUTATOR.matcher(name).matches();
         }
         return methods(owner, name + descriptor).stream()
@@ -233,7 +185,7 @@ final class CodeIndex {
 
     private static boolean modifies(CodeElement element) {
         return element instanceof InvokeInstruction call
-                        && isLibrary(call.owner().asInternalName())
+                        && ClassIndex.isKnownLibrary(call.owner().asInternalName())
                         && MUTATOR.matcher(call.name().stringValue()).matches()
                 || element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD;
     }
@@ -244,7 +196,7 @@ final class CodeIndex {
 
     /// Returns true if the model converts a class, or one that contains it, to text.
     boolean prints(Class<?> type) {
-        return printsContainerOf(internalName(type), new HashSet<>());
+        return printsContainerOf(ClassFiles.internalName(type), new HashSet<>());
     }
 
     private boolean printsContainerOf(String type, Set<String> seen) {

@@ -1,10 +1,8 @@
 package dev.ironwright.explorer.equivalence;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.model.Records;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
@@ -20,14 +18,10 @@ final class GeneratedMembers {
     /// Returns true if the record's `equals` compares all fields, and each accessor returns its
     /// field. Returns false if the class file is unavailable.
     static boolean areUnchanged(Class<?> record) {
-        var file = "/" + CodeIndex.internalName(record) + ".class";
-        try (var bytes = record.getResourceAsStream(file)) {
-            return bytes != null
-                    && ClassFile.of().parse(bytes.readAllBytes()).methods().stream()
-                            .allMatch(method -> isUnchanged(method, record));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ClassFiles.parse(record)
+                .filter(file ->
+                        file.methods().stream().allMatch(method -> isUnchanged(method, record)))
+                .isPresent();
     }
 
     private static boolean isUnchanged(MethodModel method, Class<?> record) {

@@ -8,6 +8,7 @@ import com.google.common.collect.Ordering;
 import com.google.common.collect.Streams;
 import com.google.common.collect.Table;
 
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
@@ -21,7 +22,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,10 +41,10 @@ import java.util.stream.Stream;
 @SuppressWarnings("ReferenceEquality")
 public final class StateEquivalence extends Equivalence<Object> {
 
-    private static final ClassValue<Map<Set<Class<?>>, StateEquivalence>> CACHE =
+    private static final ClassValue<Map<Set<String>, StateEquivalence>> CACHE =
             new ClassValue<>() {
                 @Override
-                protected Map<Set<Class<?>>, StateEquivalence> computeValue(Class<?> type) {
+                protected Map<Set<String>, StateEquivalence> computeValue(Class<?> type) {
                     return new ConcurrentHashMap<>();
                 }
             };
@@ -63,18 +63,14 @@ public final class StateEquivalence extends Equivalence<Object> {
     /// @param field null for a collection that is an element of another container
     private record Query(@Nullable Field field, Aspect aspect) {}
 
-    private StateEquivalence(Class<?> protocol, Set<Class<?>> roots) {
+    private StateEquivalence(Class<?> protocol, Set<String> roots) {
         this.protocol = protocol;
         code = Suppliers.memoize(() -> new CodeIndex(protocol, roots));
     }
 
     /// Returns the equivalence for the states and messages of a model.
     public static StateEquivalence of(Model model) {
-        var roots = new HashSet<Class<?>>();
-        roots.add(model.type());
-        model.actions().forEach(action -> roots.add(action.record()));
-        model.claims().forEach(claim -> roots.add(claim.record()));
-        model.limits().forEach(limit -> roots.add(limit.record()));
+        var roots = ClassIndex.roots(model);
         return CACHE.get(model.type())
                 .computeIfAbsent(roots, _ -> new StateEquivalence(model.type(), roots));
     }
@@ -145,7 +141,7 @@ public final class StateEquivalence extends Equivalence<Object> {
         var first = elements(a);
         var second = elements(b);
         if (first == null || second == null) {
-            return CodeIndex.isLibrary(a.getClass().getName()) || sameFields(a, b);
+            return ClassIndex.isKnownLibrary(a.getClass().getName()) || sameFields(a, b);
         }
         if (comparator(a) != comparator(b) && isObserved(field, Aspect.COMPARATOR)) {
             return false;

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.equivalence;
 
 import dev.ironwright.explorer.equivalence.CodeIndex.Body;
 import dev.ironwright.explorer.equivalence.CodeIndex.Site;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.StackEffect;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ final class ValueFlow {
             } else if (aspect != Aspect.IDENTITY && code.prints(source.getDeclaringClass())) {
                 return true;
             } else if (aspect == Aspect.IDENTITY
-                    || code.contains(CodeIndex.internalName(source.getDeclaringClass()))) {
+                    || code.contains(ClassFiles.internalName(source.getDeclaringClass()))) {
                 code.reads(source.getName(), source.getType().descriptorString())
                         .forEach(this::track);
             } else if (aspect != Aspect.VALUE
@@ -189,7 +190,7 @@ final class ValueFlow {
                                 && field.owner()
                                         .asInternalName()
                                         .equals(
-                                                CodeIndex.internalName(
+                                                ClassFiles.internalName(
                                                         source.getDeclaringClass())));
         code.reads(field.name().stringValue(), field.type().stringValue()).forEach(this::track);
     }
@@ -254,7 +255,7 @@ final class ValueFlow {
             }
             return;
         }
-        var owner = CodeIndex.internalName(target.owner());
+        var owner = ClassFiles.internalName(target.owner());
         var name = target.methodName();
         if (!enters(
                 owner, name + target.lookupDescriptor(), name.equals("<init>") ? slot + 1 : slot)) {

@@ -80,7 +80,7 @@ public final class StepRunner {
     ///
     /// @param read the action's additional input: a packet, inbox, host or the shared variables
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public static Outcome<?> answer(Action<?> action, Object state, Object read, Local at) {
+    public static Outcome<?> evaluate(Action<?> action, Object state, Object read, Local at) {
         return switch (action) {
             case HostAction a -> a.step(state, at);
             case Receive a -> a.step(state, (Packet) read, at);
@@ -95,13 +95,13 @@ public final class StepRunner {
     /// Removes the transitions that violate a [StepConstraint] from an action's result.
     ///
     /// @throws MistakeException if a constraint throws
-    public Outcome<?> taken(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
+    public Outcome<?> applyStepConstraints(
+            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
         if (limits.isEmpty()) {
-            return answer;
+            return outcome;
         }
         var self = ActionType.isOfNoHost(action.getClass()) ? SHARED : at.self();
-        return switch (answer) {
+        return switch (outcome) {
             case Outcome.Skip<?> skip -> skip;
             case Outcome.Stay<?> stay ->
                     against(new Possible(action, state, read, self, Outcome.to(state)))
@@ -111,11 +111,22 @@ public final class StepRunner {
                     against(new Possible(action, state, read, self, move))
                             .<Outcome<?>>map(StepRunner::skip)
                             .orElse(move);
-            case Outcome.OneOf<?> several -> taken(action, state, read, self, several);
+            case Outcome.OneOf<?> several -> filterMoves(action, state, read, self, several);
         };
     }
 
-    private <S> Outcome<?> taken(
+    /// The former name of [#evaluate].
+    public static Outcome<?> answer(Action<?> action, Object state, Object read, Local at) {
+        return evaluate(action, state, read, at);
+    }
+
+    /// The former name of [#applyStepConstraints].
+    public Outcome<?> taken(
+            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
+        return applyStepConstraints(action, state, read, at, outcome);
+    }
+
+    private <S> Outcome<?> filterMoves(
             Action<?> action, Object state, Object read, HostId self, Outcome.OneOf<S> several) {
         var left = new ArrayList<Move<S>>();
         var reasons = new ArrayList<StepConstraint>();

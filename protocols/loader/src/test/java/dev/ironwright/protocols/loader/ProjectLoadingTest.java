@@ -205,6 +205,33 @@ class ProjectLoadingTest {
     }
 
     @Test
+    void libraryIsScannedOnlyForDiscardedResultsThatCanHideViolations() throws IOException {
+        var library =
+                """
+                package core;
+                import dev.ironwright.protocols.*;
+                public record Rules(int start) {
+                    Rules next() { return new Rules(start + 1); }
+                    public static <S> Outcome<S> commit(S next) {
+                        new Rules(0).next();
+                        var move = Outcome.to(next);
+                        move.write(next);
+                        return move;
+                    }
+                    public static void unused() { new Setup().over(Network.UNORDERED); }
+                }
+                """;
+        var jar = folder.resolve("rules.jar");
+        try (var out = Files.newOutputStream(jar)) {
+            ModelJar.write(List.of(new SourceFile("Rules.java", library)), out);
+        }
+        var model = write("Toy.java", TOY.replace(": to(", ": core.Rules.commit("));
+        var warnings = Loader.load(model, List.of(jar)).warnings();
+        assertEquals(List.of("core.Rules"), warnings.stream().map(Diagnostic::file).toList());
+        assertTrue(warnings.getFirst().render().contains("the result of write(…) is discarded"));
+    }
+
+    @Test
     void discoveryFindsEveryConcreteProtocol() throws IOException {
         var wrapped =
                 write("a/Toy.java", TOY.replace("implements Protocol", "implements\nProtocol"));

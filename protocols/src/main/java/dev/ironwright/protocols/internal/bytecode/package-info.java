@@ -1,4 +1,4 @@
-/// Tables shared by the modules that analyze or rewrite the code of a model.
+/// Class files and bytecode tables for the modules that analyze or rewrite the code of a model.
 @NullMarked
 package dev.ironwright.protocols.internal.bytecode;
 

@@ -1,6 +1,8 @@
 package dev.ironwright.protocols.loader.internal.instrument;
 
 import dev.ironwright.protocols.internal.ModelAssertions;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.loader.ExactArithmetic;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -9,7 +11,6 @@ import dev.ironwright.protocols.model.Model;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -74,14 +75,12 @@ public final class ExtendedClassLoader extends URLClassLoader {
     }
 
     private byte @Nullable [] ofModel(String name) {
-        if (!(home.isEmpty() ? name.indexOf('.') < 0 : name.startsWith(home + "."))) {
+        if (!ClassIndex.isInPackage(name, home)) {
             return null;
         }
-        try (var file = getParent().getResourceAsStream(file(name))) {
-            return file == null ? null : ExactArithmetic.in(file.readAllBytes(), this);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ClassFiles.read(getParent(), name.replace('.', '/'))
+                .map(code -> ExactArithmetic.in(code, this))
+                .orElse(null);
     }
 
     @Override

@@ -1,16 +1,13 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The types and members that a class references, according to its constant pool.
@@ -18,29 +15,13 @@ record ClassReferences(List<PoolEntry> constants) {
 
     static ClassReferences by(Class<?> type) {
         var found = new ArrayList<PoolEntry>();
-        classFile(type).ifPresent(file -> file.constantPool().forEach(found::add));
+        ClassFiles.parse(type).ifPresent(file -> file.constantPool().forEach(found::add));
         return new ClassReferences(found);
-    }
-
-    /// Parses the class as it was compiled; empty if its loader does not provide the file.
-    static Optional<ClassModel> classFile(Class<?> type) {
-        var file = nameOf(type) + ".class";
-        try (var bytes = type.getClassLoader().getResourceAsStream(file)) {
-            return bytes == null
-                    ? Optional.empty()
-                    : Optional.of(ClassFile.of().parse(bytes.readAllBytes()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String nameOf(Class<?> type) {
-        return type.getName().replace('.', '/');
     }
 
     /// True when it uses a member of the type, or has something of the type.
     boolean uses(Class<?> type) {
-        var described = "L" + nameOf(type) + ";";
+        var described = "L" + ClassFiles.internalName(type) + ";";
         return usesMember(type, _ -> true)
                 || constants.stream()
                         .anyMatch(constant ->
@@ -53,7 +34,7 @@ record ClassReferences(List<PoolEntry> constants) {
         return constants.stream()
                 .anyMatch(constant ->
                         constant instanceof MemberRefEntry member
-                                && member.owner().name().equalsString(nameOf(type))
+                                && member.owner().name().equalsString(ClassFiles.internalName(type))
                                 && name.test(member.name().stringValue()));
     }
 
@@ -63,6 +44,7 @@ record ClassReferences(List<PoolEntry> constants) {
                 || constants.stream()
                         .anyMatch(constant ->
                                 constant instanceof ClassEntry other
-                                        && other.name().equalsString(nameOf(type)));
+                                        && other.name()
+                                                .equalsString(ClassFiles.internalName(type)));
     }
 }

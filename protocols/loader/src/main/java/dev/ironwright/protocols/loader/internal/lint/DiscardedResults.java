@@ -55,9 +55,12 @@ record DiscardedResults(ReachableCode code) {
         return next.instruction().opcode() == Opcode.POP;
     }
 
+    /// Returns the finding for a discarded result, if any. In a library, which the user may be
+    /// unable to change, only essential types are reported, and only as warnings.
     private Optional<IneffectiveCode> finding(Located at, MemberRefEntry method) {
+        boolean isOwn = code.isOwn(at.type());
         return result(method)
-                .filter(type -> isEssential(type) || isModifiedCopy(method, type))
+                .filter(type -> isEssential(type) || (isOwn && isModifiedCopy(method, type)))
                 .filter(_ -> !returnsArgument(method))
                 .map(type ->
                         new IneffectiveCode(
@@ -67,7 +70,7 @@ record DiscardedResults(ReachableCode code) {
                                 ("%s is immutable, so the call changes nothing. Return the"
                                                 + " result or assign it, or remove the call.")
                                         .formatted(type.getSimpleName()),
-                                isEssential(type) && !isAssumption(method)));
+                                isOwn && isEssential(type) && !isAssumption(method)));
     }
 
     private Optional<Class<?>> result(MemberRefEntry method) {

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.loader.internal.lint;
 
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.loader.internal.lint.ReachableCode.Located;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -79,7 +80,7 @@ record LocalDeclarations(ReachableCode code) {
 
     private static Mistake.Site site(Class<?> type) {
         int line =
-                ClassReferences.classFile(type).stream()
+                ClassFiles.parse(type).stream()
                         .flatMap(file -> file.methods().stream())
                         .flatMap(method -> method.code().stream())
                         .flatMap(body -> body.elementStream())

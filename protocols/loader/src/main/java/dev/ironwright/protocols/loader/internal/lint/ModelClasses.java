@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
@@ -89,8 +90,8 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     }
 
     /// True of the names of classes in a package and below it.
-    public static Predicate<String> isIn(String home) {
-        return name -> home.isEmpty() ? name.indexOf('.') < 0 : name.startsWith(home + ".");
+    public static Predicate<String> isIn(String packageName) {
+        return name -> ClassIndex.isInPackage(name, packageName);
     }
 
     private static ModelClasses of(

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.ClassIndex;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
 
@@ -24,7 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The bytecode that a model may run, without the tests and other protocols compiled with it.
+/// The bytecode of the [model classes][ClassIndex] that a model may run, without the tests and
+/// other protocols that surround a nested protocol.
 ///
 /// All overridable methods of a class count as reachable once the class is used.
 final class ReachableCode {
@@ -74,16 +77,21 @@ final class ReachableCode {
         }
     }
 
-    private final ClassLoader loader;
-    private final Map<String, Class<?>> own = new LinkedHashMap<>();
+    private final ClassIndex index;
+    private final Class<?> nestHost;
+
+    /// The classes that were compiled with the protocol, without helpers from its class path.
+    private final Set<Class<?>> ownClasses;
+
     private final Map<Class<?>, List<Method>> used = new LinkedHashMap<>();
     private final Deque<Method> pending = new ArrayDeque<>();
     private final Set<Method> visited = new HashSet<>();
     private final List<Located> instructions = new ArrayList<>();
 
     ReachableCode(ModelClasses classes) {
-        loader = classes.protocol().getClassLoader();
-        classes.all().forEach(type -> own.put(type.getName().replace('.', '/'), type));
+        index = new ClassIndex(classes.protocol());
+        nestHost = classes.protocol().getNestHost();
+        ownClasses = Set.copyOf(classes.all());
         use(classes.protocol());
         Model.parts(classes.protocol()).forEach(this::use);
         UnnestedRecords.of(classes).taken().forEach(this::use);
@@ -100,12 +108,18 @@ final class ReachableCode {
         return instructions;
     }
 
-    /// The instructions of all used classes, including methods that are never called.
+    /// The instructions of the model's own used classes, including methods that are never called.
     List<Located> declared() {
         return used.values().stream()
                 .flatMap(List::stream)
+                .filter(method -> isOwn(method.type))
                 .flatMap(method -> method.body().stream())
                 .toList();
+    }
+
+    /// Returns true if the class was compiled with the protocol, and is not from its class path.
+    boolean isOwn(Class<?> type) {
+        return ownClasses.contains(type);
     }
 
     boolean uses(Class<?> type) {
@@ -122,16 +136,19 @@ final class ReachableCode {
         if (!type.isClassOrInterface()) {
             return Optional.empty();
         }
-        var descriptor = type.descriptorString();
-        var name = descriptor.substring(1, descriptor.length() - 1);
-        if (own.containsKey(name) || !name.startsWith("dev/ironwright/protocols/")) {
-            return Optional.ofNullable(own.get(name));
-        }
-        try {
-            return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
-        } catch (ClassNotFoundException e) {
-            throw new TypeNotPresentException(name, e);
-        }
+        var name = ClassFiles.internalName(type);
+        return modelClass(name)
+                .or(() ->
+                        name.startsWith("dev/ironwright/protocols/")
+                                ? index.load(name)
+                                : Optional.empty());
+    }
+
+    /// Loads a model class; empty for other classes, and for test code around the protocol.
+    private Optional<Class<?>> modelClass(String name) {
+        return index.isModelClass(name)
+                ? index.load(name).filter(type -> isOwn(type) || type.getNestHost() != nestHost)
+                : Optional.empty();
     }
 
     private void visit(Located at) {
@@ -140,15 +157,16 @@ final class ReachableCode {
                 at.instruction instanceof FieldInstruction field
                         ? Optional.<MemberRefEntry>of(field.field())
                         : at.target();
-        member.map(it -> own.get(it.owner().asInternalName())).ifPresent(this::use);
+        member.flatMap(it -> modelClass(it.owner().asInternalName())).ifPresent(this::use);
         at.target().flatMap(this::resolve).ifPresent(pending::add);
     }
 
     private void use(Class<?> type) {
-        if (uses(type) || !own.containsKey(type.getName().replace('.', '/'))) {
+        var name = ClassFiles.internalName(type);
+        if (uses(type) || modelClass(name).isEmpty()) {
             return;
         }
-        var declared = ClassReferences.classFile(type).map(ClassModel::methods).orElse(List.of());
+        var declared = index.classFile(name).map(ClassModel::methods).orElse(List.of());
         var methods = declared.stream().map(method -> new Method(type, method)).toList();
         used.put(type, methods);
         for (var method : methods) {
@@ -163,7 +181,7 @@ final class ReachableCode {
     }
 
     private Optional<Method> resolve(MemberRefEntry member) {
-        var type = own.get(member.owner().asInternalName());
+        Class<?> type = modelClass(member.owner().asInternalName()).orElse(null);
         for (; type != null; type = type.getSuperclass()) {
             for (var method : used.getOrDefault(type, List.of())) {
                 if (method.model.methodName().equalsString(member.name().stringValue())
