@@ -32,7 +32,8 @@ import java.util.stream.Collectors;
 /// samples.
 class LanguageGuideTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "language.md");
+    private static final String GUIDE =
+            read(Path.of("../docs/language.md")) + read(Path.of("../docs/language-advanced.md"));
     private static final Pattern FENCED = Pattern.compile("```(java)?\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
@@ -79,7 +80,7 @@ class LanguageGuideTest {
                             .collect(Collectors.joining("\n"));
         }
         var quotes =
-                FENCED.matcher(read(GUIDE))
+                FENCED.matcher(GUIDE)
                         .results()
                         .filter(match -> match.group(1) != null)
                         .map(match -> match.group(2))
@@ -97,7 +98,7 @@ class LanguageGuideTest {
     }
 
     private static List<String> snippets() {
-        return FENCED.matcher(read(GUIDE)).results().map(match -> match.group(2)).toList();
+        return FENCED.matcher(GUIDE).results().map(match -> match.group(2)).toList();
     }
 
     private static String read(Path file) {

@@ -27,6 +27,7 @@ public final class Manual {
                     "getting-started",
                     "tla",
                     "language",
+                    "language-advanced",
                     "checking",
                     "analysis",
                     "window",
@@ -39,6 +40,7 @@ public final class Manual {
                     "conform",
                     "spark",
                     "build",
+                    "upgrading",
                     "reference",
                     "limits",
                     "glossary",
@@ -74,7 +76,7 @@ public final class Manual {
         return new Manual(name -> {
             var file = Manual.class.getResourceAsStream("pages/" + name);
             if (file == null) {
-                throw new FileNotFoundException("This build is missing the manual page" + name);
+                throw new FileNotFoundException("This build is missing the manual page " + name);
             }
             return file;
         });
