@@ -1,4 +1,4 @@
-# All long tests and the tests on Spark: nightly, and before a release.
+# All long tests and the stress test: nightly, and before a release. The nightly run also tries new seeds in every tier.
 name: long-tests
 on:
   schedule:
@@ -7,6 +7,9 @@ on:
   workflow_call:
 permissions:
   contents: read
+env:
+  # The base seed: 100,000 times the run number at night, and otherwise 0.
+  TESTS_SEED: ${{ github.event_name == 'schedule' && format('{0}00000', github.run_number) || '0' }}
 jobs:
   long:
     strategy:
@@ -18,11 +21,22 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
+      - name: Install bubblewrap, the sandbox for grading
+        run: |
+          sudo apt-get update && sudo apt-get install -y bubblewrap
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: config/long-tests ${{ matrix.share }}
-  spark:
+  other-tiers:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
-      - run: ./mvnw -B -ntp -Pcluster verify
+      - run: ./mvnw -B -ntp -Pcluster -Dtests.excluded=long,stress -Dtests.seed="$TESTS_SEED" verify
+  stress:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: ./mvnw -B -ntp -Plong -Dtests.included=stress -Dtests.seed="$TESTS_SEED" verify

@@ -123,7 +123,8 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                                 Failure.refused(
                                         "no client history is recorded by the model "
                                                 + instance.model().name(),
-                                        "Record a History in a Ghost; see docs/language-advanced.md."));
+                                        "Record a History in a Ghost; see"
+                                                + " docs/language-advanced.md."));
         return FileFormats.HISTORY.of(file.path()).orElseThrow().export(history);
     }
 
@@ -136,7 +137,8 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
         if (!StatePictures.isDrawn(instance)) {
             throw Failure.refused(
                     "no state picture is defined by the model " + instance.model().name(),
-                    "Add `record …(At<…> host) implements Picture`; see docs/language-advanced.md.");
+                    "Add `record …(At<…> host) implements Picture`; see"
+                            + " docs/language-advanced.md.");
         }
         // As in the window, the picture depends on the other states of the trace.
         var diagram = PictureDiagram.of(StatePictures.of(instance, trace.states())).get(number - 1);
