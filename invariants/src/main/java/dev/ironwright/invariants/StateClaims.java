@@ -151,7 +151,7 @@ public final class StateClaims {
     public Optional<AbstractRun> beside(String property, Trace trace) {
         var model = tables.instance().model();
         int place = model.claims().indexOf(model.claim(property).orElseThrow());
-        return claims.beside(place, trace.states().stream().map(values::idsOf).toList());
+        return claims.specificationRun(place, trace.states().stream().map(values::idsOf).toList());
     }
 
     /// Returns true if the state satisfies every constraint.

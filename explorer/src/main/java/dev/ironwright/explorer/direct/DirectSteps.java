@@ -152,12 +152,12 @@ public final class DirectSteps {
     private void step(ActionCounts counted, Object self, Object read) {
         var action = counted.action().action();
         var at = tables.local(Math.max(0, host));
-        var answer = invoker.ask(action, self, read, at);
+        var answer = invoker.invoke(action, self, read, at);
         long evaluations = counted.countEvaluation();
         if (evaluations <= ALWAYS_CHECKED || evaluations % CHECKED_ONE_IN == 0) {
             checkPurity(action, self, read, at, answer);
         }
-        var outcome = invoker.taken(action, self, read, at, answer);
+        var outcome = invoker.applyStepConstraints(action, self, read, at, answer);
         if (outcome instanceof Outcome.Skip<?> skip) {
             counted.countSkip(skip.reason());
         } else if (outcome instanceof Move<?> move) {
@@ -184,7 +184,7 @@ public final class DirectSteps {
         if (!unchanged) {
             throw StepMistakes.modifiedInput(invoker.site(action, self, at));
         }
-        var again = invoker.ask(action, self, read, at);
+        var again = invoker.invoke(action, self, read, at);
         if (!again.equals(answer)) {
             throw StepMistakes.unstable(invoker.site(action, self, at), answer, again);
         }

@@ -271,7 +271,7 @@ final class KnownLocalSteps {
     private Outcome<?> ask(Action<?> action, Object state, Element element, int host) {
         var at = instance.local(host);
         var read = element.packet().<Object>map(packet -> packet).orElse(state);
-        var answer = Objects.requireNonNull(StepRunner.answer(action, state, read, at));
-        return steps.taken(action, state, read, at, answer);
+        var answer = Objects.requireNonNull(StepRunner.evaluate(action, state, read, at));
+        return steps.applyStepConstraints(action, state, read, at, answer);
     }
 }

@@ -60,6 +60,7 @@ public interface DefaultMonitor extends Monitor {
     }
 
     @Override
+    @Deprecated
     default Optional<AbstractRun> beside(int claim, List<int[]> states) {
         return Optional.empty();
     }

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// Evaluates the steps that read a direct slot, and finds all others in the transition tables.
-final class DirectSuccessors implements Successors {
+final class DirectSuccessors implements SuccessorFinder {
 
     private final Tables tables;
     private final DirectPolicy policy;

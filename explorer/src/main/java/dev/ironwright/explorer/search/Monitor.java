@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 /// and transitions of a search.
 ///
 /// States are vectors of value ids, and claims are identified by their index in the model.
-/// Implementations must be thread-safe.
+/// Implementations must be thread-safe. A method that replaces a deprecated one calls it by
+/// default, so an implementation may override either.
 public interface Monitor {
 
     /// Indicates that no claim is violated.
@@ -78,17 +79,30 @@ public interface Monitor {
     /// so that [#changeViolation] may be used.
     ///
     /// @param context the [#stepContext] of the state
+    default boolean allowsStuttering(int context, int[] state) {
+        return rightAtRest(context, state);
+    }
+
+    /// @deprecated override and call [#allowsStuttering]
+    @Deprecated
     default boolean rightAtRest(int context, int[] state) {
         return false;
     }
 
-    /// Like [#stepViolation], for a transition from a state for which [#rightAtRest] is true.
+    /// Like [#stepViolation], for a transition from a state for which [#allowsStuttering] is
+    /// true.
     default int changeViolation(Arrival step) {
         return stepViolation(step);
     }
 
     /// Returns the visibility analysis for partial-order reduction, or empty if any step may be
     /// visible.
+    default Optional<Function<LocalGraph, ClaimVisibility>> visibilityAnalysis() {
+        return sight();
+    }
+
+    /// @deprecated override and call [#visibilityAnalysis]
+    @Deprecated
     default Optional<Function<LocalGraph, ClaimVisibility>> sight() {
         return Optional.empty();
     }
@@ -170,6 +184,12 @@ public interface Monitor {
     /// Verifies that the claims evaluated since the last call are invariant under the symmetry.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if a claim is not symmetric
+    default void checkSymmetry() {
+        checkLikeness();
+    }
+
+    /// @deprecated override and call [#checkSymmetry]
+    @Deprecated
     default void checkLikeness() {}
 
     /// Returns the claim instantiated with the values that violate it.
@@ -180,6 +200,12 @@ public interface Monitor {
 
     /// Returns the specification's behaviour along these states, if the violated claim is a
     /// refinement.
+    default Optional<AbstractRun> specificationRun(int claim, List<int[]> states) {
+        return beside(claim, states);
+    }
+
+    /// @deprecated call [#specificationRun]. [DefaultMonitor] implements this method.
+    @Deprecated
     Optional<AbstractRun> beside(int claim, List<int[]> states);
 
     /// Returns the number of tuples for which each claim was evaluated, by claim index.

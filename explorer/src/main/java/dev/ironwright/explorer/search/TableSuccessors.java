@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /// Finds transitions in the transition tables.
-final class TableSuccessors implements Successors {
+final class TableSuccessors implements SuccessorFinder {
 
     /// The minimum chunk size that justifies building a [RowIndex].
     private static final int MIN_INDEXED_CHUNK = 64;

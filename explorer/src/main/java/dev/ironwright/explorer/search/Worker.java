@@ -43,7 +43,7 @@ public class Worker {
     private final PacketBits bits;
     private final EnabledMoves enabled = new EnabledMoves();
     private TableSuccessors cached;
-    private Successors successors;
+    private SuccessorFinder successors;
     private Monitor monitor;
     final int[][] parents;
     protected final long[] numbers;
@@ -271,7 +271,7 @@ public class Worker {
 
     private void checkSteps(int parent) {
         int context = monitor.stepContext(parents[parent]);
-        boolean atRest = monitor.rightAtRest(context, parents[parent]);
+        boolean atRest = monitor.allowsStuttering(context, parents[parent]);
         var right =
                 atRest && context != Monitor.NONE
                         ? monitor.rightEvents(context)

@@ -58,12 +58,12 @@ public final class ModelInvoker {
     /// Evaluates an action, without applying step constraints.
     ///
     /// @throws MistakeException if the step throws or returns null
-    public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
+    public Outcome<?> invoke(Action<?> action, Object state, Object read, Local at) {
         var watch = watch();
         watch.enter(Watch.Code.STEP, action, state, at);
         try {
             return Objects.requireNonNull(
-                    StepRunner.answer(action, state, read, at), "the step returned null");
+                    StepRunner.evaluate(action, state, read, at), "the step returned null");
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
@@ -74,7 +74,7 @@ public final class ModelInvoker {
     }
 
     /// Applies the step constraints to the result of an action.
-    public Outcome<?> taken(
+    public Outcome<?> applyStepConstraints(
             Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
         if (!constrained) {
             return answer;
@@ -83,18 +83,38 @@ public final class ModelInvoker {
         watch.enter(Watch.Code.STEP_CONSTRAINT, action, state, at);
         return run(
                 watch,
-                () -> runner.taken(action, state, read, at, answer),
+                () -> runner.applyStepConstraints(action, state, read, at, answer),
                 thrown -> threw(action, site(action, state, at), thrown));
     }
 
     /// Runs model code other than a step, with the same timeout.
     ///
     /// @param mistaken converts an exception into a model error
-    public <T> T ask(
+    public <T> T invoke(
             Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         var watch = watch();
         watch.enter(type, method);
         return run(watch, code, mistaken);
+    }
+
+    /// @deprecated use [#invoke(Action, Object, Object, Local)]
+    @Deprecated
+    public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
+        return invoke(action, state, read, at);
+    }
+
+    /// @deprecated use [#invoke(Class, String, Supplier, Function)]
+    @Deprecated
+    public <T> T ask(
+            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+        return invoke(type, method, code, mistaken);
+    }
+
+    /// @deprecated use [#applyStepConstraints]
+    @Deprecated
+    public Outcome<?> taken(
+            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
+        return applyStepConstraints(action, state, read, at, answer);
     }
 
     private static <T> T run(
@@ -129,7 +149,7 @@ public final class ModelInvoker {
     }
 
     private <T> T observe(Ghost<?> ghost, String method, Step.Taken step, Supplier<T> code) {
-        return ask(
+        return invoke(
                 ghost.getClass(),
                 method,
                 code,

@@ -41,7 +41,7 @@ public final class StepTimer {
     /// @param running what runs now, another object each time that code of the model is run
     /// @param thread where it runs
     @SuppressWarnings("ReferenceEquality") // two runs of the same code are equal
-    public synchronized boolean endsWith(Object running, Thread thread, long nanos) {
+    public synchronized boolean hasExceeded(Object running, Thread thread, long nanos) {
         long now = nanoTime.getAsLong();
         if (running == code) {
             ran += Math.min(now - looked, LONGEST_LOOK);

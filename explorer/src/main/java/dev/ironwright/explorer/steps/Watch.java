@@ -59,6 +59,6 @@ public final class Watch {
     /// Returns the call that has been running for longer than this, if any.
     Optional<Call> hanging(long nanos) {
         return Optional.ofNullable(running.get(MIDDLE))
-                .filter(it -> timer.endsWith(it, thread, nanos));
+                .filter(it -> timer.hasExceeded(it, thread, nanos));
     }
 }

@@ -86,8 +86,8 @@ final class Cells {
             return known;
         }
         var action = tables.instance().actions().get(key.action());
-        var answer = steps.ask(action.action(), state, read, local(key));
-        var outcome = steps.taken(action.action(), state, read, local(key), answer);
+        var answer = steps.invoke(action.action(), state, read, local(key));
+        var outcome = steps.applyStepConstraints(action.action(), state, read, local(key), answer);
         var cell = resolve(key, action, state, read, outcome).answering(answer);
         cells.put(key, cell);
         size = cells.size() + evicted;
@@ -305,7 +305,8 @@ final class Cells {
                 throw StepMistakes.modifiedInput(site(cell));
             }
             var again =
-                    steps.ask(cell.action().action(), cell.state(), cell.read(), local(cell.key()));
+                    steps.invoke(
+                            cell.action().action(), cell.state(), cell.read(), local(cell.key()));
             if (!again.equals(cell.answer())) {
                 throw StepMistakes.unstable(site(cell), cell.answer(), again);
             }

@@ -147,7 +147,7 @@ final class Crashes {
     }
 
     private <H> List<H> ask(Faults.Crashes<H> crash, Object state) {
-        return tables.ask(
+        return tables.invoke(
                 instance.model().type(),
                 "setup",
                 () -> crash.outcomes(crash.state().cast(state)),

@@ -74,7 +74,7 @@ public final class InboxActions {
     }
 
     private boolean reads(Class<?> action, Supplier<Boolean> filter) {
-        return tables.ask(
+        return tables.invoke(
                 action,
                 "reads",
                 filter,

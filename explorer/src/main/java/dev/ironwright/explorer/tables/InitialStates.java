@@ -117,7 +117,7 @@ final class InitialStates {
     private boolean allows(List<?> starts) {
         var setup = tables.instance().setup();
         var type = tables.instance().model().type();
-        return tables.ask(
+        return tables.invoke(
                 type,
                 "setup",
                 () -> setup.allows(starts),
@@ -237,7 +237,7 @@ final class InitialStates {
     }
 
     private <H> Outcome<H> start(Setup.Role<H> role, Local at) {
-        return tables.ask(
+        return tables.invoke(
                 role.state(),
                 "start",
                 () ->

@@ -35,7 +35,7 @@ final class StepsPastLastTick {
             return false;
         }
         var type = tables.instance().model().type();
-        return tables.ask(
+        return tables.invoke(
                 type,
                 "setup",
                 () -> enablesStep(new Values(tables).of(state), clocks.get().last()),

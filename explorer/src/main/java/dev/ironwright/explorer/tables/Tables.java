@@ -159,10 +159,16 @@ public final class Tables implements SlotValues {
     /// Replays a saved journal, restoring the id of every value.
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
-    public void retell(ImmutableLongArray written) {
+    public void replayJournal(ImmutableLongArray written) {
         synchronized (this) {
             new JournalReplay(this, rows, ghosts, transitions).replay(written);
         }
+    }
+
+    /// @deprecated use [#replayJournal]
+    @Deprecated
+    public void retell(ImmutableLongArray written) {
+        replayJournal(written);
     }
 
     public Optimizations optimizations() {
@@ -378,11 +384,18 @@ public final class Tables implements SlotValues {
     /// [#hanging].
     ///
     /// @param mistaken converts an exception into a model error
-    public <T> T ask(
+    public <T> T invoke(
             Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         synchronized (this) {
-            return steps.ask(type, method, code, mistaken);
+            return steps.invoke(type, method, code, mistaken);
         }
+    }
+
+    /// @deprecated use [#invoke]
+    @Deprecated
+    public <T> T ask(
+            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+        return invoke(type, method, code, mistaken);
     }
 
     /// Converts an exception into a model error, if model code appears in its stack trace.

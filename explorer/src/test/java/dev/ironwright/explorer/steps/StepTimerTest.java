@@ -53,6 +53,6 @@ class StepTimerTest {
 
     private boolean looksAfter(long nanos, String code) {
         clock.addAndGet(nanos);
-        return timer.endsWith(code, Thread.currentThread(), 2 * SECOND);
+        return timer.hasExceeded(code, Thread.currentThread(), 2 * SECOND);
     }
 }

@@ -30,7 +30,7 @@ class JournalTest {
             tables.journal().begin();
             explore(tables);
             var written = tables.journal().drain();
-            assertDoesNotThrow(() -> new Tables(instance).retell(written), "seed=" + seed);
+            assertDoesNotThrow(() -> new Tables(instance).replayJournal(written), "seed=" + seed);
         }
     }
 

@@ -60,7 +60,7 @@ class RowListTest {
         assertEquals(new HashSet<>(keeping.cellValues()), new HashSet<>(forgetting.cellValues()));
         assertEquals(keeping.cells(), forgetting.cellValues().size());
         var written = forgetting.journal().drain();
-        assertDoesNotThrow(() -> new Tables(instance, Optimizations.EAGER).retell(written));
+        assertDoesNotThrow(() -> new Tables(instance, Optimizations.EAGER).replayJournal(written));
         return forgot;
     }
 

@@ -272,7 +272,7 @@ public final class ClaimEvaluator {
     /// Runs a method of the claim, converting exceptions into model errors.
     public <T> T answer(Claim claim, String method, Supplier<T> code) {
         return tables.invoker()
-                .ask(
+                .invoke(
                         type.record(),
                         method,
                         code,

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
 import dev.ironwright.explorer.search.ClaimQuery;
+import dev.ironwright.explorer.search.InternalMonitor;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
 
 /// The search monitor that evaluates a model's invariants, step invariants, refinements,
 /// constraints and reachability goals. Claims are identified by their index in the model.
-public final class Claims implements Monitor {
+public final class Claims implements InternalMonitor {
 
     private static final int MAX_GOALS = Long.SIZE;
 
@@ -133,7 +134,7 @@ public final class Claims implements Monitor {
     }
 
     @Override
-    public void checkLikeness() {
+    public void checkSymmetry() {
         synchronized (tables) {
             symmetryCheck.forEach(Runnable::run);
         }
@@ -317,7 +318,7 @@ public final class Claims implements Monitor {
     }
 
     @Override
-    public Optional<Function<LocalGraph, ClaimVisibility>> sight() {
+    public Optional<Function<LocalGraph, ClaimVisibility>> visibilityAnalysis() {
         return Optional.of(graph -> new LocalClaimVisibility(tables, graph));
     }
 
@@ -336,7 +337,7 @@ public final class Claims implements Monitor {
     }
 
     @Override
-    public boolean rightAtRest(int context, int[] state) {
+    public boolean allowsStuttering(int context, int[] state) {
         return context == NONE
                 ? tables.optimizations().enabled() && allStepInvariants.holdsWhenStuttering(state)
                 : contexts.holdsWhenStuttering(context, state);
@@ -423,7 +424,7 @@ public final class Claims implements Monitor {
     }
 
     @Override
-    public Optional<AbstractRun> beside(int claim, List<int[]> states) {
+    public Optional<AbstractRun> specificationRun(int claim, List<int[]> states) {
         return Optional.ofNullable(refinements.get(claim)).map(it -> it.run(states));
     }
 

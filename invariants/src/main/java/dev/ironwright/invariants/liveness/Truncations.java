@@ -154,7 +154,8 @@ final class Truncations {
     private List<? extends Outcome.Move<?>> allowed(
             StepRunner runner, LocalCell cell, Action<?> action, Outcome<?> answer) {
         var local = instance.local(cell.key().host());
-        return switch (runner.taken(action, cell.state(), cell.read(), local, answer)) {
+        return switch (runner.applyStepConstraints(
+                action, cell.state(), cell.read(), local, answer)) {
             case Outcome.Skip<?> _ -> List.of();
             case Outcome.Stay<?> _ -> List.of(Outcome.to(cell.state()));
             case Outcome.Move<?> move -> List.of(move);
@@ -199,7 +200,7 @@ final class Truncations {
         }
         var type = cell.action().type().record();
         try {
-            return tables.ask(
+            return tables.invoke(
                     type,
                     "step",
                     () ->
@@ -222,7 +223,7 @@ final class Truncations {
                         .toArray();
         Action<?> action = Records.construct(type, values);
         var answer =
-                StepRunner.answer(
+                StepRunner.evaluate(
                         action, cell.state(), cell.read(), instance.local(cell.key().host()));
         return allowed(assumed, cell, action, answer);
     }

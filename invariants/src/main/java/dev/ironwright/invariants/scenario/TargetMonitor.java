@@ -106,8 +106,9 @@ record TargetMonitor(
     }
 
     @Override
+    @Deprecated
     public Optional<AbstractRun> beside(int claim, List<int[]> states) {
-        return claims.beside(claim, states);
+        return claims.specificationRun(claim, states);
     }
 
     @Override

@@ -105,7 +105,7 @@ class ReadPartsTest {
     private static void assertSameStep(
             int broken, Claims claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);
-        if (!claims.rightAtRest(context, before)) {
+        if (!claims.allowsStuttering(context, before)) {
             return;
         }
         if (context != Monitor.NONE && BitSet.valueOf(claims.rightEvents(context)).get(event + 1)) {

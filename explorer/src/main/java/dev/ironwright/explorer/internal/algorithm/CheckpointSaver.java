@@ -94,7 +94,7 @@ final class CheckpointSaver implements AutoCloseable {
     ///
     /// @return the initial states
     List<int[]> restore(ChunkLog log, Consumer<Chunk> reader) {
-        tables.retell(folder.journal(saved.orElseThrow().position()));
+        tables.replayJournal(folder.journal(saved.orElseThrow().position()));
         var initial = tables.initial();
         // The saved journal already contains the initial states.
         var _ = tables.journal().drain();

@@ -80,7 +80,7 @@ final class PartialOrderStrategy {
         var why = obstacle();
         if (why.isEmpty()) {
             try {
-                return reduced(context.monitor().sight().orElseThrow());
+                return reduced(context.monitor().visibilityAnalysis().orElseThrow());
             } catch (LearningException e) {
                 why = Optional.of(String.valueOf(e.getMessage()));
             }
@@ -115,7 +115,7 @@ final class PartialOrderStrategy {
                 && PartialOrderSupport.lossCanEndDeadlock(tables.instance())) {
             return Optional.of("the loss of a packet could hide a deadlock");
         }
-        return context.monitor().sight().isEmpty()
+        return context.monitor().visibilityAnalysis().isEmpty()
                 ? Optional.of("the checked property may depend on every step")
                 : PartialOrderSupport.obstacle(tables.instance());
     }
@@ -194,7 +194,10 @@ final class PartialOrderStrategy {
     /// Runs a trial with the reduction, and compares the state counts at the same depth.
     private boolean isWorthwhile(List<Long> counts) {
         var reduction =
-                new Reduction(tables, Effort.DEFAULT, context.monitor().sight().orElseThrow());
+                new Reduction(
+                        tables,
+                        Effort.DEFAULT,
+                        context.monitor().visibilityAnalysis().orElseThrow());
         var some =
                 new RestartableReduction(
                         new StateReduction.ByPartialOrder(reduction, tables),

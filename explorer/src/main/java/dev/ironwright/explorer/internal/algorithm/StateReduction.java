@@ -197,7 +197,7 @@ interface StateReduction {
         @Override
         public void verify() {
             steps.check();
-            monitor.checkLikeness();
+            monitor.checkSymmetry();
         }
 
         @Override

@@ -131,7 +131,8 @@ public class Paths {
         var name = tables.instance().model().claims().get(claim).name();
         try {
             var tuple = monitor.failure(claim, path.beforeLast(), path.last());
-            return new Verdict.Violated(name, tuple, trace, monitor.beside(claim, whole(path)));
+            return new Verdict.Violated(
+                    name, tuple, trace, monitor.specificationRun(claim, whole(path)));
         } catch (MistakeException e) {
             return new Verdict.Failed(e.mistake(), Optional.of(trace));
         }

@@ -18,7 +18,7 @@ import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaText;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
 import dev.ironwright.invariants.induction.solver.Answer;
@@ -55,7 +55,7 @@ final class Diagnosis {
     private final Map<Lemma, String> suggested = new LinkedHashMap<>();
 
     /// A broken proof obligation, with the solver's query and its confirmed solution.
-    record Failure(ClaimQuery ask, Query query, FactStep step, Counterexample example) {}
+    record Failure(ClaimObligation ask, Query query, FactStep step, Counterexample example) {}
 
     Diagnosis(Problem problem, Reachability reachability, Supplier<Sample> sample) {
         this.problem = problem;
@@ -74,7 +74,7 @@ final class Diagnosis {
                 });
     }
 
-    void explain(List<Failure> failures, BiConsumer<ClaimQuery, InductionAnswer> out) {
+    void explain(List<Failure> failures, BiConsumer<ClaimObligation, InductionAnswer> out) {
         var claims =
                 failures.stream()
                         .map(failure -> failure.ask.claim())
@@ -113,7 +113,7 @@ final class Diagnosis {
                             ? Optional.<Step>empty()
                             : Optional.of(trace.transitions().getLast().step());
             if (failure.ask.action().isEmpty()
-                    || failure.ask.action().equals(last.map(Moves::actionOf))) {
+                    || failure.ask.action().equals(last.map(MoveTable::actionOf))) {
                 return reached(failure, trace).withReach(reach);
             }
             reach =

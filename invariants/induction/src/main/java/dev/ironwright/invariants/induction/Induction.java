@@ -50,7 +50,7 @@ public final class Induction {
                 new RelevantModel(instance).to(question.invariants(), question.properties(), true);
         var findings = new InductionResults(narrowed, question, budget);
         findings.expectRefinements(instance.model());
-        HangGuard.over(
+        HangGuard.runWithWatchdog(
                 Plan.DEFAULT.stepTime(),
                 budget,
                 () -> new Obligations(narrowed, question, budget, findings, listener).decide());
@@ -78,7 +78,7 @@ public final class Induction {
                         budget,
                         LemmaFinder.takenNames(instance.model()),
                         progress);
-        HangGuard.over(Plan.DEFAULT.stepTime(), budget, inferrer::run);
+        HangGuard.runWithWatchdog(Plan.DEFAULT.stepTime(), budget, inferrer::run);
         return inferrer.outcome();
     }
 }

@@ -7,7 +7,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.Size;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -28,7 +28,7 @@ final class InductionResults {
     private final Instance instance;
     private final InductionRequest question;
     private final TimeBudget budget;
-    private final Map<ClaimQuery, Told> told = new HashMap<>();
+    private final Map<ClaimObligation, Told> told = new HashMap<>();
     private final Map<String, Initiation> initiation = new HashMap<>();
     private List<PacketCopyBound> copies = List.of();
     private List<Size> sizes = List.of();
@@ -52,14 +52,14 @@ final class InductionResults {
     }
 
     /// Everything that is asked, in the order of reports.
-    List<ClaimQuery> asks() {
-        var actions = Moves.actions(instance);
+    List<ClaimObligation> asks() {
+        var actions = MoveTable.actions(instance);
         var rows = new LinkedHashSet<>(question.invariants());
         rows.add(InductionReport.TYPES);
-        var all = new ArrayList<ClaimQuery>();
+        var all = new ArrayList<ClaimObligation>();
         rows.forEach(row ->
-                actions.forEach(action -> all.add(new ClaimQuery(row, Optional.of(action)))));
-        question.properties().forEach(name -> all.add(new ClaimQuery(name, Optional.empty())));
+                actions.forEach(action -> all.add(new ClaimObligation(row, Optional.of(action)))));
+        question.properties().forEach(name -> all.add(new ClaimObligation(name, Optional.empty())));
         return all;
     }
 
@@ -100,7 +100,7 @@ final class InductionResults {
         needs.put(invariant, others);
     }
 
-    synchronized boolean isDecided(ClaimQuery ask) {
+    synchronized boolean isDecided(ClaimObligation ask) {
         return !told.getOrDefault(ask, Told.NOTHING).answer.equals(Told.NOTHING.answer);
     }
 
@@ -110,19 +110,19 @@ final class InductionResults {
 
     /// Returns whether every action is known to preserve an invariant.
     synchronized boolean isPreserved(String invariant) {
-        return Moves.actions(instance).stream()
+        return MoveTable.actions(instance).stream()
                 .map(action ->
                         told.getOrDefault(
-                                new ClaimQuery(invariant, Optional.of(action)), Told.NOTHING))
+                                new ClaimObligation(invariant, Optional.of(action)), Told.NOTHING))
                 .allMatch(each -> each.answer instanceof InductionAnswer.Holds);
     }
 
     /// Records the size of an obligation and the time spent on it.
-    synchronized void spent(ClaimQuery ask, long cases, Duration time) {
+    synchronized void spent(ClaimObligation ask, long cases, Duration time) {
         told.put(ask, new Told(told.getOrDefault(ask, Told.NOTHING).answer, cases, time));
     }
 
-    synchronized void tell(ClaimQuery ask, InductionAnswer answer) {
+    synchronized void tell(ClaimObligation ask, InductionAnswer answer) {
         var sofar = told.getOrDefault(ask, Told.NOTHING);
         told.put(ask, new Told(answer, sofar.cases, sofar.time));
     }

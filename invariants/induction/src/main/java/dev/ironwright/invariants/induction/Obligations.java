@@ -14,7 +14,7 @@ import dev.ironwright.invariants.induction.encoding.RefinementEncoder;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.invariants.induction.sample.Sample;
 import dev.ironwright.invariants.induction.solver.Problem;
 import dev.ironwright.invariants.induction.solver.Query;
@@ -66,7 +66,7 @@ final class Obligations {
     }
 
     void decide() {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         listener.on(0, 0, "initial states");
         new InitiationCheck(instance).of(request.invariants()).forEach(results::tell);
         var hypothesis = closedHypothesis();
@@ -104,7 +104,7 @@ final class Obligations {
         var widening = budget.part(budget.left().dividedBy(WIDENING_SHARE));
         for (int round = 0; round < MAX_WIDENINGS && !widening.isOver(); round++) {
             var current = hypothesis;
-            var actions = Optional.of(Set.copyOf(Moves.actions(instance)));
+            var actions = Optional.of(Set.copyOf(MoveTable.actions(instance)));
             if (current.solve(Formula.ESCAPES, actions).isEmpty()
                     || current.invariants().values().stream()
                             .anyMatch(it -> current.solve(Formula.next(it), actions).isPresent())
@@ -153,8 +153,8 @@ final class Obligations {
     /// Asks for a violating step of any action, and then of any action that is still undecided.
     private void consecution(Hypothesis hypothesis, Replay replay, String claim) {
         var problem = hypothesis.problem();
-        var open = new LinkedHashSet<>(Moves.actions(instance));
-        open.removeIf(action -> results.isDecided(new ClaimQuery(claim, Optional.of(action))));
+        var open = new LinkedHashSet<>(MoveTable.actions(instance));
+        open.removeIf(action -> results.isDecided(new ClaimObligation(claim, Optional.of(action))));
         var goal =
                 claim.equals(InductionReport.TYPES)
                         ? Optional.of(Formula.ESCAPES)
@@ -166,7 +166,7 @@ final class Obligations {
             var decided = found.flatMap(FactStep::action).map(List::of).orElse(List.copyOf(open));
             var time = budget.elapsed().minus(start).dividedBy(decided.size());
             for (var action : decided) {
-                var ask = new ClaimQuery(claim, Optional.of(action));
+                var ask = new ClaimObligation(claim, Optional.of(action));
                 results.spent(ask, problem.moves().count(action), time);
                 results.tell(hypothesis.copies(), problem.solver().calls());
                 results.tell(
@@ -180,7 +180,7 @@ final class Obligations {
     }
 
     private void implication(Hypothesis hypothesis, Replay replay, String property) {
-        var ask = new ClaimQuery(property, Optional.empty());
+        var ask = new ClaimObligation(property, Optional.empty());
         listener.on(results.decided(), results.asks().size(), property);
         var start = budget.elapsed();
         var answer =
@@ -192,7 +192,7 @@ final class Obligations {
         results.tell(ask, answer);
     }
 
-    private InductionAnswer implied(Hypothesis hypothesis, Replay replay, ClaimQuery ask) {
+    private InductionAnswer implied(Hypothesis hypothesis, Replay replay, ClaimObligation ask) {
         var problem = hypothesis.problem();
         var name = ask.claim();
         if (!isRefinement(name)) {
@@ -218,7 +218,8 @@ final class Obligations {
             var goal =
                     RefinementEncoder.violation(
                             problem.space(), instance.model().claim(name).orElseThrow());
-            var found = hypothesis.solve(goal, Optional.of(Set.copyOf(Moves.actions(instance))));
+            var found =
+                    hypothesis.solve(goal, Optional.of(Set.copyOf(MoveTable.actions(instance))));
             return answer(hypothesis, replay, ask, goal, found);
         } catch (InductionException e) {
             return new InductionAnswer.Unknown(String.valueOf(e.getMessage()));
@@ -230,7 +231,7 @@ final class Obligations {
         for (var claim : instance.model().claims()) {
             if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
                 listener.on(0, 0, "refinement " + claim.name());
-                var ask = new ClaimQuery(claim.name(), Optional.empty());
+                var ask = new ClaimObligation(claim.name(), Optional.empty());
                 HangGuard.within(
                         budget.part(request.limits().problem()),
                         () -> results.refines(claim.name(), implied(hypothesis, replay, ask)));
@@ -242,7 +243,7 @@ final class Obligations {
     private InductionAnswer answer(
             Hypothesis hypothesis,
             Replay replay,
-            ClaimQuery ask,
+            ClaimObligation ask,
             Formula goal,
             Optional<FactStep> found) {
         if (found.isEmpty()) {

@@ -45,7 +45,7 @@ public final class HangGuard {
     ///
     /// @param longest how long code of the model may take
     /// @throws MistakeException when it has not returned for longer
-    public static void over(Duration longest, TimeBudget budget, Runnable deciding) {
+    public static void runWithWatchdog(Duration longest, TimeBudget budget, Runnable deciding) {
         var hangGuard = new HangGuard(longest);
         var task =
                 new FutureTask<>(
@@ -81,13 +81,13 @@ public final class HangGuard {
             ScopedValue.where(TIME, part).run(work);
             return true;
         } catch (TimeOver _) {
-            look();
+            checkDeadline();
             return false;
         }
     }
 
     /// Leaves what is being computed when its time is over.
-    public static void look() {
+    public static void checkDeadline() {
         if (isOver()) {
             throw new TimeOver();
         }
@@ -99,11 +99,11 @@ public final class HangGuard {
     }
 
     /// Runs code of the model under the watch, when there is one in this thread.
-    public static <T> T ask(Supplier<Mistake.Site> site, Supplier<T> code) {
+    public static <T> T invoke(Supplier<Mistake.Site> site, Supplier<T> code) {
         if (!HERE.isBound()) {
             return code.get();
         }
-        look();
+        checkDeadline();
         var hangGuard = HERE.get();
         hangGuard.running = new Running(Thread.currentThread(), site);
         try {
@@ -115,7 +115,7 @@ public final class HangGuard {
 
     private Optional<Mistake> hanging() {
         var now = running;
-        return now == null || !timer.endsWith(now, now.thread, longest.toNanos())
+        return now == null || !timer.hasExceeded(now, now.thread, longest.toNanos())
                 ? Optional.empty()
                 : Optional.of(
                         new Mistake(

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.invariants.induction.solver.Problem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.Packet;
@@ -27,7 +27,7 @@ public final class Relevance {
     private static final int MAX_VARIANTS = 2_000;
 
     private final StateSpace space;
-    private final Moves moves;
+    private final MoveTable moves;
     private final FactStep step;
     private final Query query;
     private final BitSet state;
@@ -59,7 +59,7 @@ public final class Relevance {
 
     /// Returns true if the invariants allow an additional packet with which the goal is not met.
     private boolean wouldPrevent(int packet) {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         var variant = (BitSet) state.clone();
         variant.set(packet);
         return !state.get(packet) && prevents(variant);
@@ -123,7 +123,7 @@ public final class Relevance {
             return false;
         }
         for (var chosen : Lists.cartesianProduct(List.copyOf(tried.values()))) {
-            HangGuard.look();
+            HangGuard.checkDeadline();
             var variant = (BitSet) state.clone();
             tried.keySet().forEach(variant::clear);
             chosen.forEach(variant::set);

@@ -69,7 +69,7 @@ record Containers(int limit) {
     }
 
     private boolean exceeds(double count) {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         return count > limit;
     }
 }

@@ -141,7 +141,7 @@ public final class StateSpace implements Facts {
         var all = new LinkedHashSet<Environment>();
         var open = new ArrayDeque<>(List.of(Environments.calm(instance)));
         while (!open.isEmpty()) {
-            HangGuard.look();
+            HangGuard.checkDeadline();
             var now = open.remove();
             if (!all.add(now)) {
                 continue;

@@ -264,7 +264,7 @@ final class TypeValues {
     private static Stream<Object> construct(Class<?> record, List<Object> components) {
         try {
             return Stream.of(
-                    HangGuard.<Object>ask(
+                    HangGuard.<Object>invoke(
                             () -> Mistake.Site.of(record, "(constructor)"),
                             () -> Records.construct(record, components.toArray())));
         } catch (IllegalArgumentException _) {

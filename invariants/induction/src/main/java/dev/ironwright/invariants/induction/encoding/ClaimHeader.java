@@ -207,7 +207,7 @@ final class ClaimHeader {
     /// Runs model code, and returns `otherwise` if it throws.
     <T> T evaluate(Supplier<T> code, T otherwise) {
         try {
-            return HangGuard.ask(() -> Mistake.Site.of(type.record(), "holds"), code);
+            return HangGuard.invoke(() -> Mistake.Site.of(type.record(), "holds"), code);
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
             return otherwise;
         }

@@ -77,7 +77,7 @@ public final class Inferrer {
     }
 
     public void run() {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         progress.accept("searching for a violation");
         var reach = search(Math.min(FIRST_SEARCH_STATES, request.plan().maxStates()));
         var sample = new Sample(instance);

@@ -120,7 +120,7 @@ public final class Lemma {
         if (depth == axes.size()) {
             return Formula.TRUE;
         }
-        HangGuard.look();
+        HangGuard.checkDeadline();
         var decided =
                 literals.stream()
                         .filter(it ->

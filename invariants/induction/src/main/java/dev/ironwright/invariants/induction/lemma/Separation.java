@@ -49,7 +49,7 @@ final class Separation {
     Optional<List<Integer>> from(List<long[]> seen, int limit) {
         List<Integer> solution = List.of();
         while (constraints.size() < MAX_CONSTRAINTS) {
-            HangGuard.look();
+            HangGuard.checkDeadline();
             var closest = closestAgreeing(seen, solution);
             if (closest.isEmpty()) {
                 return Optional.of(solution);

@@ -146,7 +146,7 @@ final class Signature {
     }
 
     private int observe(Facts facts, int[][] ranges, Set<Long> done) {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         binding.set(Binding.BOUNDS, facts.instance().bounds());
         return observe(axes(facts), ranges, 0, 0, done);
     }

@@ -296,7 +296,7 @@ final class Terms {
 
     private static @Nullable Object call(
             Method method, @Nullable Object self, Object... arguments) {
-        return HangGuard.ask(
+        return HangGuard.invoke(
                 () -> Mistake.Site.of(method.getDeclaringClass(), method.getName()),
                 () -> {
                     try {

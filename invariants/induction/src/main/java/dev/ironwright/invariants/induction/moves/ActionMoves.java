@@ -166,9 +166,9 @@ final class ActionMoves {
         return StepReply.of(
                 () -> site(self),
                 () -> {
-                    var outcome = StepRunner.answer(action.action(), self, input, at);
+                    var outcome = StepRunner.evaluate(action.action(), self, input, at);
                     Objects.requireNonNull(outcome, "the step returned null");
-                    return runner.taken(action.action(), self, input, at, outcome);
+                    return runner.applyStepConstraints(action.action(), self, input, at, outcome);
                 });
     }
 

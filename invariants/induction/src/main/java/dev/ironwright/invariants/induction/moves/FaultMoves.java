@@ -32,7 +32,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
         boolean consumes = setup.network().consumes();
         var names = new ArrayList<String>();
         if (setup.network().loses() || consumes && faults.drops() + faults.partitions() > 0) {
-            names.add(Moves.LOSS);
+            names.add(MoveTable.LOSS);
         }
         if (consumes && faults.duplicates() > 0) {
             names.add(DUPLICATION);
@@ -78,7 +78,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
 
     private Label loss(int packet, ImmutableIntArray slots) {
         var step = new Step.Drop(space.packet(packet), 0);
-        return new Label(Moves.LOSS, step, slots, packet, true, NONE, false);
+        return new Label(MoveTable.LOSS, step, slots, packet, true, NONE, false);
     }
 
     private void channelFaults(int packet, int fact) {

@@ -37,7 +37,7 @@ public final class GhostUpdates {
                             space.factsOf(space.ghostSlot())
                                     .map(fact -> id(evaluate(label, fact))));
             if (distinct.putIfAbsent(table, table) == null) {
-                work.charge((double) Moves.COST_OF_A_MOVE * table.length());
+                work.charge((double) MoveTable.COST_OF_A_MOVE * table.length());
             }
             tables.put(label, distinct.getOrDefault(table, table));
         }
@@ -49,7 +49,7 @@ public final class GhostUpdates {
         }
         var ghost = space.instance().setup().ghost().orElseThrow();
         try {
-            return HangGuard.ask(
+            return HangGuard.invoke(
                     () -> Mistake.Site.of(ghost.getClass(), "sees"), () -> ghost.sees(step(label)));
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
             return true; // The update fails in the same way, and is reported as an escape.

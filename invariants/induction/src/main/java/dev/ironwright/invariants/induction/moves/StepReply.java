@@ -16,7 +16,7 @@ record StepReply(Optional<Outcome<?>> outcome, String failure) {
     /// @param site where the step stands
     static StepReply of(Supplier<Mistake.Site> site, Supplier<Outcome<?>> step) {
         try {
-            return new StepReply(Optional.of(HangGuard.ask(site, step)), "");
+            return new StepReply(Optional.of(HangGuard.invoke(site, step)), "");
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return new StepReply(
                     Optional.empty(),

@@ -99,7 +99,8 @@ public final class Walker implements Facts {
     private <T> Optional<T> guarded(Supplier<T> code) {
         try {
             return Optional.of(
-                    HangGuard.ask(() -> Mistake.Site.of(instance().model().type(), "step"), code));
+                    HangGuard.invoke(
+                            () -> Mistake.Site.of(instance().model().type(), "step"), code));
         } catch (MistakeException _) {
             failed = true;
             return Optional.empty();

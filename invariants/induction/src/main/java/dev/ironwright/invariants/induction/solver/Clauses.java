@@ -122,12 +122,12 @@ final class Clauses {
 
     /// Returns whether the clauses are satisfiable, or nothing if that takes too many conflicts.
     Optional<Boolean> solve(int[] assumptions, long maxConflicts) {
-        HangGuard.look();
+        HangGuard.checkDeadline();
         conflictsLeft = maxConflicts;
         try {
             return Optional.of(solver.isSatisfiable(new VecInt(assumptions.clone())));
         } catch (org.sat4j.specs.TimeoutException _) {
-            HangGuard.look();
+            HangGuard.checkDeadline();
             return Optional.empty();
         }
     }

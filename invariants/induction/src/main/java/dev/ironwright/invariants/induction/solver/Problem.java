@@ -10,7 +10,7 @@ import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.Escape;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
@@ -39,7 +39,7 @@ public final class Problem {
     private static final int COST_OF_A_STEP = 10;
 
     private final StateSpace space;
-    private final Moves moves;
+    private final MoveTable moves;
     private final ObservedValues observed;
     private final Map<String, ClaimEncoder> encoders = new LinkedHashMap<>();
     private final Map<String, Formula> violations = new HashMap<>();
@@ -58,7 +58,7 @@ public final class Problem {
             throw new InductionException(
                     "the domains are too large for induction. " + space.advice());
         }
-        moves = new Moves(space, limits.tuples() / COST_OF_A_STEP);
+        moves = new MoveTable(space, limits.tuples() / COST_OF_A_STEP);
         if (space.hasOnlyReachableStates()) {
             throw new InductionException(
                     "the state has too many values for induction. " + space.advice());
@@ -110,7 +110,7 @@ public final class Problem {
         return space;
     }
 
-    public Moves moves() {
+    public MoveTable moves() {
         return moves;
     }
 
@@ -155,7 +155,8 @@ public final class Problem {
 
     /// Returns the query for a step of any action that satisfies a goal.
     public Query step(List<Formula> excluded, Formula goal) {
-        return new Query(excluded, goal, Optional.of(Set.copyOf(Moves.actions(space.instance()))));
+        return new Query(
+                excluded, goal, Optional.of(Set.copyOf(MoveTable.actions(space.instance()))));
     }
 
     /// Returns whether larger derived domains would contain the result of an escaping step.
@@ -175,7 +176,7 @@ public final class Problem {
                     instanceof Answer.Found(var found))) {
                 break;
             }
-            var actions = Set.copyOf(Moves.actions(space.instance()));
+            var actions = Set.copyOf(MoveTable.actions(space.instance()));
             for (var step : moves.from(found.before(), actions).toList()) {
                 if (step.escape().isPresent()) {
                     excluded.add(inputs(step));

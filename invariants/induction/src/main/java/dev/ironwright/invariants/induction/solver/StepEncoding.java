@@ -12,7 +12,7 @@ import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.GhostUpdates;
 import dev.ironwright.invariants.induction.moves.Label;
 import dev.ironwright.invariants.induction.moves.Move;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ final class StepEncoding {
     /// A literal that implies that a formula has a value, before or after the step.
     private record Gate(Formula formula, boolean next, boolean value) {}
 
-    StepEncoding(StateSpace space, Moves moves, Clauses clauses) {
+    StepEncoding(StateSpace space, MoveTable moves, Clauses clauses) {
         this.space = space;
         this.clauses = clauses;
         before = new int[space.size()];
@@ -60,7 +60,7 @@ final class StepEncoding {
         idle = clauses.variable();
         moves.byLabel().keySet().forEach(label -> labels.put(label, clauses.variable()));
         clauses.exactlyOne(Ints.concat(new int[] {idle}, Ints.toArray(labels.values())));
-        for (var action : Moves.actions(space.instance())) {
+        for (var action : MoveTable.actions(space.instance())) {
             actions.put(action, anyLabel(label -> label.action().equals(action)));
         }
         for (int slot = 0; slot < space.slots(); slot++) {

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.Moves;
+import dev.ironwright.invariants.induction.moves.MoveTable;
 import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
@@ -27,13 +27,13 @@ public final class StepSolver {
     private static final int CONFLICTS_PER_REMOVAL = 1_000;
 
     private final StateSpace space;
-    private final Moves moves;
+    private final MoveTable moves;
     private Clauses clauses;
     private StepEncoding encoding;
     private int variableLimit = -1;
     private long calls;
 
-    StepSolver(StateSpace space, Moves moves) {
+    StepSolver(StateSpace space, MoveTable moves) {
         this.space = space;
         this.moves = moves;
         clauses = new Clauses();
@@ -57,7 +57,7 @@ public final class StepSolver {
         calls++;
         var assumptions = new LinkedHashSet<Integer>();
         assumptions.add(query.actions().isPresent() ? -encoding.idle() : encoding.idle());
-        for (var action : Moves.actions(space.instance())) {
+        for (var action : MoveTable.actions(space.instance())) {
             if (query.actions().filter(allowed -> !allowed.contains(action)).isPresent()) {
                 assumptions.add(-Objects.requireNonNull(encoding.actions().get(action)));
             }

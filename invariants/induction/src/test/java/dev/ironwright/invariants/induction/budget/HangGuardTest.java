@@ -27,7 +27,7 @@ class HangGuardTest {
     }
 
     private static void over(Duration patience, Runnable deciding) {
-        HangGuard.over(patience, clock(Duration.ofMinutes(5)), deciding);
+        HangGuard.runWithWatchdog(patience, clock(Duration.ofMinutes(5)), deciding);
     }
 
     @Test
@@ -39,7 +39,7 @@ class HangGuardTest {
                         () ->
                                 over(
                                         Duration.ofMillis(50),
-                                        () -> HangGuard.ask(() -> HERE, () -> waitFor(never))));
+                                        () -> HangGuard.invoke(() -> HERE, () -> waitFor(never))));
         assertEquals(Mistake.Kind.STEP_HANGS, thrown.mistake().kind());
         assertEquals(HERE, thrown.mistake().site());
         never.countDown();
@@ -53,7 +53,7 @@ class HangGuardTest {
                 Duration.ofMillis(50),
                 () -> {
                     while (System.nanoTime() < until) {
-                        asked.addAndGet(HangGuard.ask(() -> HERE, () -> 1));
+                        asked.addAndGet(HangGuard.invoke(() -> HERE, () -> 1));
                     }
                 });
         assertTrue(asked.get() > 0);
@@ -74,12 +74,12 @@ class HangGuardTest {
     @Test
     void theTimeLimitHoldsWhereverTheModelIsAsked() {
         var after = new AtomicInteger();
-        HangGuard.over(
+        HangGuard.runWithWatchdog(
                 Duration.ofMinutes(5),
                 clock(Duration.ofMillis(1)),
                 () -> {
                     while (true) {
-                        after.set(HangGuard.ask(() -> HERE, () -> 1));
+                        after.set(HangGuard.invoke(() -> HERE, () -> 1));
                     }
                 });
         assertTrue(after.get() <= 1);
@@ -88,7 +88,8 @@ class HangGuardTest {
     @Test
     void whatDoesNotNoticeTheTimeLimitIsLeftBehind() {
         var never = new CountDownLatch(1);
-        HangGuard.over(Duration.ofMinutes(5), clock(Duration.ofMillis(1)), () -> waitFor(never));
+        HangGuard.runWithWatchdog(
+                Duration.ofMinutes(5), clock(Duration.ofMillis(1)), () -> waitFor(never));
         assertEquals(1, never.getCount());
         never.countDown();
     }
@@ -105,10 +106,12 @@ class HangGuardTest {
                                     part,
                                     () -> {
                                         while (true) {
-                                            HangGuard.look();
+                                            HangGuard.checkDeadline();
                                         }
                                     }));
-                    told.add(HangGuard.within(clock(Duration.ofMinutes(5)), HangGuard::look));
+                    told.add(
+                            HangGuard.within(
+                                    clock(Duration.ofMinutes(5)), HangGuard::checkDeadline));
                 });
         assertEquals(List.of(false, true), told);
     }

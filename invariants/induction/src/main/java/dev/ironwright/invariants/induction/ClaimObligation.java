@@ -5,7 +5,7 @@ import java.util.Optional;
 /// A proof obligation: an action preserves a claim, or the invariants imply the claim.
 ///
 /// @param action the name of the action; empty for an implication
-record ClaimQuery(String claim, Optional<String> action) {
+record ClaimObligation(String claim, Optional<String> action) {
 
     @Override
     public String toString() {

@@ -3,7 +3,7 @@ package dev.ironwright.explorer.search;
 import dev.ironwright.explorer.store.Chunk;
 
 /// Finds the enabled transitions of the states that one [Worker] expands.
-sealed interface Successors permits TableSuccessors, DirectSuccessors {
+sealed interface SuccessorFinder permits TableSuccessors, DirectSuccessors {
 
     /// Called before the states of a chunk are expanded.
     default void begin(Chunk chunk) {}

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// The possible packets are computed as a fixed point: once a step sends a message from one
 /// host to another, every message of that type between those hosts becomes an input. The order of
 /// packets and the capacity of channels are ignored, which only adds transitions.
-public final class Moves {
+public final class MoveTable {
     /// The name of packet loss among the actions.
     public static final String LOSS = "(packet lost)";
 
@@ -52,7 +52,7 @@ public final class Moves {
     private final GhostUpdates ghost;
 
     /// @param limit the maximum number of evaluations of actions
-    public Moves(StateSpace space, long limit) {
+    public MoveTable(StateSpace space, long limit) {
         this.space = space;
         instance = space.instance();
         work = new WorkLimit(space, limit);

@@ -1,0 +1,50 @@
+package dev.ironwright.explorer.search;
+
+import dev.ironwright.explorer.AbstractRun;
+import dev.ironwright.explorer.partialorder.ClaimVisibility;
+import dev.ironwright.explorer.partialorder.LocalGraph;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A [Monitor] whose deprecated methods call their replacements, so that callers of either
+/// name get the same result. Not part of the public API.
+public interface InternalMonitor extends Monitor {
+
+    @Override
+    boolean allowsStuttering(int context, int[] state);
+
+    @Override
+    Optional<Function<LocalGraph, ClaimVisibility>> visibilityAnalysis();
+
+    @Override
+    void checkSymmetry();
+
+    @Override
+    Optional<AbstractRun> specificationRun(int claim, List<int[]> states);
+
+    @Override
+    @Deprecated
+    default boolean rightAtRest(int context, int[] state) {
+        return allowsStuttering(context, state);
+    }
+
+    @Override
+    @Deprecated
+    default Optional<Function<LocalGraph, ClaimVisibility>> sight() {
+        return visibilityAnalysis();
+    }
+
+    @Override
+    @Deprecated
+    default void checkLikeness() {
+        checkSymmetry();
+    }
+
+    @Override
+    @Deprecated
+    default Optional<AbstractRun> beside(int claim, List<int[]> states) {
+        return specificationRun(claim, states);
+    }
+}
