@@ -47,6 +47,7 @@ public final class DirectValues implements SlotValues {
 
     /// @param slots the direct slots, in ascending order
     public DirectValues(Tables tables, DirectPolicy policy, int[] slots) {
+        assert Arrays.equals(slots, Arrays.stream(slots).sorted().toArray());
         this.tables = tables;
         this.policy = policy;
         this.slots = slots;

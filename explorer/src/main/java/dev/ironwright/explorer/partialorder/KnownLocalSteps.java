@@ -2,17 +2,17 @@ package dev.ironwright.explorer.partialorder;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.protocols.Action;
-import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Instance.BoundAction;
-import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +32,10 @@ import java.util.stream.Stream;
 final class KnownLocalSteps {
 
     private final Instance instance;
-    private final StepRunner steps;
+
+    /// Not the invoker of the tables, because a hang on an unreachable input is no model error.
+    private final ModelInvoker invoker;
+
     private final int mostCells;
     private final SentPackets sends;
     private final List<Host> hosts = new ArrayList<>();
@@ -74,7 +76,7 @@ final class KnownLocalSteps {
         this.instance = instance;
         equivalence = StateEquivalence.of(instance.model());
         this.mostCells = mostCells;
-        steps = new StepRunner(instance);
+        invoker = new ModelInvoker(instance);
         sends =
                 new SentPackets(
                         instance.setup().network(),
@@ -225,7 +227,7 @@ final class KnownLocalSteps {
             sent.add(new Packet<>(self, send.to(), send.message()));
         }
         var ids = sent.stream().mapToInt(packet -> known(packetIds, packet)).toArray();
-        var seen = seen(new Ghost.HostStep(self, chosen.action.action(), chosen.read, sent));
+        var seen = seen(new Step.Taken(self, chosen.action.action(), chosen.read, sent));
         var consumes = chosen.read.isPresent() && instance.setup().network().consumes();
         if (!seen
                 && !consumes
@@ -251,8 +253,8 @@ final class KnownLocalSteps {
         return id;
     }
 
-    private boolean seen(Ghost.HostStep step) {
-        return instance.setup().ghost().filter(ghost -> ghost.sees(step)).isPresent();
+    private boolean seen(Step.Taken step) {
+        return instance.setup().ghost().filter(ghost -> invoker.sees(ghost, step)).isPresent();
     }
 
     private List<? extends Outcome.Move<?>> answer(
@@ -271,7 +273,7 @@ final class KnownLocalSteps {
     private Outcome<?> ask(Action<?> action, Object state, Element element, int host) {
         var at = instance.local(host);
         var read = element.packet().<Object>map(packet -> packet).orElse(state);
-        var answer = Objects.requireNonNull(StepRunner.evaluate(action, state, read, at));
-        return steps.applyStepConstraints(action, state, read, at, answer);
+        var answer = invoker.invoke(action, state, read, at);
+        return invoker.applyStepConstraints(action, state, read, at, answer);
     }
 }

@@ -3,16 +3,14 @@ package dev.ironwright.explorer.partialorder;
 import com.google.common.base.Throwables;
 
 import dev.ironwright.explorer.analysis.ReachedValues;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Packet;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -98,23 +96,12 @@ public final class Reduction {
         return new Known(graph, visibility, new DependencyCache(graph, visibility));
     }
 
-    /// On a thread of its own, since a step that is never reached may never return.
+    /// Builds the graphs on a separate thread, because an action may not terminate on an
+    /// unreachable input.
     private LocalGraph within(Supplier<LocalGraph> task) {
-        var found = new CompletableFuture<LocalGraph>();
-        Thread.ofPlatform()
-                .daemon()
-                .name("learning")
-                .start(() -> {
-                    try {
-                        found.complete(task.get());
-                    } catch (Throwable thrown) {
-                        found.completeExceptionally(thrown);
-                    }
-                });
         try {
-            return found.get(effort.time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException _) {
-            throw new LearningException("the dependency analysis timed out");
+            return Watchdog.callWithTimeout("learning", effort.time, task::get)
+                    .orElseThrow(() -> new LearningException("the dependency analysis timed out"));
         } catch (ExecutionException e) {
             throw new LearningException(
                     e.getCause() instanceof KnownLocalSteps.TooMuchException tooMuch

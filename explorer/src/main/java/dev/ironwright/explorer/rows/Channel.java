@@ -28,9 +28,11 @@ import java.util.stream.Stream;
 /// channel.
 ///
 /// Depending on the network, a content is a set, a multiset or a queue of message ids. Each is
-/// stored once and shared by all states.
+/// stored once and shared by all states. Lookups take no lock. The public methods that assign
+/// ids take the lock on the tables.
 public final class Channel {
 
+    private final Object lock;
     private final int slot;
     private final int from;
     private final int to;
@@ -56,7 +58,7 @@ public final class Channel {
     private volatile int[] receivable = new int[16];
     private volatile int[] lengths = new int[16];
     private volatile int[][] deliverable = new int[16][];
-    private final ContentMasks masks = new ContentMasks();
+    private final ContentMasks masks;
 
     private final GrowingArray<int[]> bundleNumbers = new GrowingArray<>();
     private volatile long[] everSentBits = {};
@@ -64,14 +66,15 @@ public final class Channel {
     private volatile long[] words = new long[16];
 
     /// The configuration shared by all network channels of a model.
-    ///
     /// @param ticks the number of possible clock values
+    /// @param lock the lock on the tables
     record Setting(
             List<HostId> hosts,
             Network network,
             int ticks,
             StateEquivalence equivalence,
-            PacketNumbers numbers) {}
+            PacketNumbers numbers,
+            Object lock) {}
 
     /// A packet that was sent on this channel.
     ///
@@ -95,6 +98,8 @@ public final class Channel {
             Setting setting,
             Predicate<Message> received,
             Runnable newKind) {
+        lock = setting.lock;
+        masks = new ContentMasks(lock);
         this.slot = slot;
         this.from = from;
         this.to = to;
@@ -164,9 +169,11 @@ public final class Channel {
         return contents.get(id);
     }
 
-    /// True when a message of this type was ever sent here. Callers hold the lock of the tables.
+    /// True when a message of this type was ever sent here.
     public boolean carries(Class<?> type) {
-        return kinds.stream().anyMatch(type::isAssignableFrom);
+        synchronized (lock) {
+            return kinds.stream().anyMatch(type::isAssignableFrom);
+        }
     }
 
     /// Every packet that was ever sent here, by message id.
@@ -185,33 +192,37 @@ public final class Channel {
     }
 
     public int message(Message message) {
-        int id = messages.id(message);
-        if (id == packets.size()) {
-            var packet = new Packet<>(source, destination, message);
-            packets.add(
-                    new Sent(
-                            numbers.add(this, id, packet, received.test(message)),
-                            StableHash.of(message)));
-            addToEverSent(number(id));
-            if (kinds.add(message.getClass())) {
-                newKind.run();
+        synchronized (lock) {
+            int id = messages.id(message);
+            if (id == packets.size()) {
+                var packet = new Packet<>(source, destination, message);
+                packets.add(
+                        new Sent(
+                                numbers.add(this, id, packet, received.test(message)),
+                                StableHash.of(message)));
+                addToEverSent(number(id));
+                if (kinds.add(message.getClass())) {
+                    newKind.run();
+                }
             }
+            return id;
         }
-        return id;
     }
 
     /// The id of several messages sent in one step, in the order sent.
     public int bundle(List<Message> sent) {
-        var bundle = ImmutableIntArray.copyOf(sent.stream().mapToInt(this::message));
-        var known = bundleIds.putIfAbsent(bundle, bundles.size());
-        if (known != null) {
-            return known;
+        synchronized (lock) {
+            var bundle = ImmutableIntArray.copyOf(sent.stream().mapToInt(this::message));
+            var known = bundleIds.putIfAbsent(bundle, bundles.size());
+            if (known != null) {
+                return known;
+            }
+            bundles.add(bundle);
+            var numbered = new int[bundle.length()];
+            Arrays.setAll(numbered, i -> number(bundle.get(i)));
+            Arrays.sort(numbered);
+            return bundleNumbers.add(withoutRepeats(numbered));
         }
-        bundles.add(bundle);
-        var numbered = new int[bundle.length()];
-        Arrays.setAll(numbered, i -> number(bundle.get(i)));
-        Arrays.sort(numbered);
-        return bundleNumbers.add(withoutRepeats(numbered));
     }
 
     /// Returns the number of a message's packet among those of all channels.
@@ -261,29 +272,32 @@ public final class Channel {
         return after.get(content, bundle);
     }
 
-    /// Computes and caches the content after sending a bundle. The caller must hold the lock on
-    /// the tables.
+    /// Computes and caches the content after sending a bundle.
     public int computeAfterSending(int content, int bundle) {
-        int known = after.get(content, bundle);
-        if (known != PairMap.ABSENT) {
-            return known;
+        synchronized (lock) {
+            int known = after.get(content, bundle);
+            if (known != PairMap.ABSENT) {
+                return known;
+            }
+            var before = contents.get(content);
+            var sent = bundles.get(bundle);
+            var grown = ImmutableIntArray.builder(before.length() + sent.length());
+            int id = content(normalize(grown.addAll(before).addAll(sent).build().toArray()));
+            after.put(content, bundle, id);
+            return id;
         }
-        var before = contents.get(content);
-        var sent = bundles.get(bundle);
-        var grown = ImmutableIntArray.builder(before.length() + sent.length());
-        int id = content(normalize(grown.addAll(before).addAll(sent).build().toArray()));
-        after.put(content, bundle, id);
-        return id;
     }
 
     /// Returns a hash of the messages in a bundle.
     public long wordOfBundle(int bundle) {
-        long word = salt;
-        var sent = bundles.get(bundle);
-        for (int i = 0; i < sent.length(); i++) {
-            word = StableHash.sequence(word, messages.word(sent.get(i)));
+        synchronized (lock) {
+            long word = salt;
+            var sent = bundles.get(bundle);
+            for (int i = 0; i < sent.length(); i++) {
+                word = StableHash.sequence(word, messages.word(sent.get(i)));
+            }
+            return word;
         }
-        return word;
     }
 
     /// Converts messages in send order to a content. Overwrites the array.
@@ -310,12 +324,13 @@ public final class Channel {
         return taken.get(content, network.ordered() ? 0 : message);
     }
 
-    /// Computes and caches the content after a deliverable message is received. The caller must
-    /// hold the lock on the tables.
+    /// Computes and caches the content after a deliverable message is received.
     public int computeAfterTaking(int content, int message) {
-        int id = without(content, contents.get(content).indexOf(message));
-        taken.put(content, network.ordered() ? 0 : message, id);
-        return id;
+        synchronized (lock) {
+            int id = without(content, contents.get(content).indexOf(message));
+            taken.put(content, network.ordered() ? 0 : message, id);
+            return id;
+        }
     }
 
     /// Returns the distinct messages of a content that can be delivered next, in transition
@@ -324,44 +339,50 @@ public final class Channel {
         return deliverable[content];
     }
 
+    /// Returns true if the current thread holds the lock on the tables, for assertions.
+    boolean holdsLock() {
+        return Thread.holdsLock(lock);
+    }
+
     ContentMasks masks() {
         return masks;
     }
 
     /// Returns the content with the packet at this index removed.
     public int without(int content, int place) {
-        var all = contents.get(content);
-        var rest = ImmutableIntArray.builder(all.length() - 1);
-        for (int i = 0; i < all.length(); i++) {
-            if (i != place) {
-                rest.add(all.get(i));
+        synchronized (lock) {
+            var all = contents.get(content);
+            var rest = ImmutableIntArray.builder(all.length() - 1);
+            for (int i = 0; i < all.length(); i++) {
+                if (i != place) {
+                    rest.add(all.get(i));
+                }
             }
+            return content(rest.build());
         }
-        return content(rest.build());
     }
 
     /// Returns the content with the packet at this index duplicated.
     public int twice(int content, int place) {
-        var all = contents.get(content);
-        var more = ImmutableIntArray.builder(all.length() + 1);
-        more.addAll(all.subArray(0, place + 1));
-        more.addAll(all.subArray(place, all.length()));
-        return content(more.build());
-    }
-
-    /// Returns the content restricted to matching packets.
-    int only(int content, Predicate<Packet<?>> wanted) {
-        var kept = packets(content).stream().filter(wanted);
-        return contentOf(kept.<Message>map(Packet::message).toList());
+        synchronized (lock) {
+            var all = contents.get(content);
+            var more = ImmutableIntArray.builder(all.length() + 1);
+            more.addAll(all.subArray(0, place + 1));
+            more.addAll(all.subArray(place, all.length()));
+            return content(more.build());
+        }
     }
 
     /// The content that holds these packets.
     public int contentOf(List<Message> sent) {
-        return content(normalize(sent.stream().mapToInt(this::message).toArray()));
+        synchronized (lock) {
+            return content(normalize(sent.stream().mapToInt(this::message).toArray()));
+        }
     }
 
     /// Returns the id of a normalized content. The caller must hold the lock on the tables.
     int content(ImmutableIntArray content) {
+        assert Thread.holdsLock(lock);
         var key = new Content(content, wordOf(content));
         var known = ids.get(key);
         if (known != null) {
@@ -453,10 +474,11 @@ public final class Channel {
         return known[after] - known[before];
     }
 
-    /// Returns the content that consists of exactly one bundle. The caller must hold the lock
-    /// on the tables.
+    /// Returns the content that consists of exactly one bundle.
     public int contentOfBundle(int bundle) {
-        return content(normalize(bundles.get(bundle).toArray()));
+        synchronized (lock) {
+            return content(normalize(bundles.get(bundle).toArray()));
+        }
     }
 
     /// The messages that were ever sent here.

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Channels {
 
     private final Channel.Setting setting;
+    private final Object lock;
     private final int firstSlot;
     private final Receives receives;
     private final Channel[][] between;
@@ -26,6 +27,13 @@ public final class Channels {
 
     /// @param fewBits whether only a few packets get a bit in a [PacketSet], for tests
     public Channels(Instance instance, int firstSlot, boolean fewBits, Receives receives) {
+        this(instance, firstSlot, fewBits, receives, new Object());
+    }
+
+    /// @param lock the lock on the tables, which guards all changes to the channels
+    public Channels(
+            Instance instance, int firstSlot, boolean fewBits, Receives receives, Object lock) {
+        this.lock = lock;
         var setup = instance.setup();
         int ticks = setup.faults().clocks().map(clocks -> clocks.last() + 1).orElse(0);
         setting =
@@ -34,10 +42,15 @@ public final class Channels {
                         setup.network(),
                         ticks,
                         StateEquivalence.of(instance.model()),
-                        new PacketNumbers(instance.hosts().size(), fewBits));
+                        new PacketNumbers(instance.hosts().size(), fewBits),
+                        lock);
         this.firstSlot = firstSlot;
         this.receives = receives;
         between = new Channel[instance.hosts().size()][instance.hosts().size()];
+    }
+
+    Object lock() {
+        return lock;
     }
 
     public PacketNumbers numbers() {
@@ -53,23 +66,24 @@ public final class Channels {
         return kinds.get();
     }
 
-    /// Returns the channel between two hosts, creating it if necessary. The caller must hold
-    /// the lock on the tables.
+    /// Returns the channel between two hosts, creating it if necessary.
     public Channel between(int from, int to) {
-        if (between[from][to] == null) {
-            var channel =
-                    new Channel(
-                            firstSlot + all.length,
-                            from,
-                            to,
-                            setting,
-                            message -> receives.test(to, message),
-                            kinds::incrementAndGet);
-            between[from][to] = channel;
-            var more = Arrays.copyOf(all, all.length + 1);
-            more[all.length] = channel;
-            all = more;
+        synchronized (lock) {
+            if (between[from][to] == null) {
+                var channel =
+                        new Channel(
+                                firstSlot + all.length,
+                                from,
+                                to,
+                                setting,
+                                message -> receives.test(to, message),
+                                kinds::incrementAndGet);
+                between[from][to] = channel;
+                var more = Arrays.copyOf(all, all.length + 1);
+                more[all.length] = channel;
+                all = more;
+            }
+            return between[from][to];
         }
-        return between[from][to];
     }
 }

@@ -10,6 +10,7 @@ final class ContentMasks {
 
     private static final int[] NONE = {};
 
+    private final Object lock;
     private volatile Columns columns = new Columns(NONE, new long[0][], new int[0][], 16);
 
     /// The masks, stored by word so that a lookup reads one flat array.
@@ -35,8 +36,13 @@ final class ContentMasks {
         }
     }
 
+    ContentMasks(Object lock) {
+        this.lock = lock;
+    }
+
     /// Makes room for the next content. The caller must hold the lock on the tables.
     void reserve(int content) {
+        assert Thread.holdsLock(lock);
         var now = columns;
         if (content == now.capacity) {
             var masks = new long[now.masks.length][];
@@ -50,6 +56,7 @@ final class ContentMasks {
     /// Adds a packet to a content that is not published yet. The caller must hold the lock on the
     /// tables.
     void add(int content, int number) {
+        assert Thread.holdsLock(lock);
         var now = columns;
         if (number >= PacketNumbers.BITS) {
             var listed =

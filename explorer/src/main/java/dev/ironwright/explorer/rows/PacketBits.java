@@ -114,19 +114,21 @@ public final class PacketBits {
         }
     }
 
-    /// Converts a state from bit form in place. The caller must hold the lock on the tables.
+    /// Converts a state from bit form in place. Takes the lock on the tables.
     public void toIds(int[] state) {
-        var bits = state.clone();
-        Arrays.fill(state, first, state.length, 0);
-        for (var channel : channels.all()) {
-            var messages = ImmutableIntArray.builder();
-            for (int message = 0; message < channel.sent(); message++) {
-                int number = channel.number(message);
-                if (number < PacketNumbers.BITS && has(bits, number)) {
-                    messages.add(message);
+        synchronized (channels.lock()) {
+            var bits = state.clone();
+            Arrays.fill(state, first, state.length, 0);
+            for (var channel : channels.all()) {
+                var messages = ImmutableIntArray.builder();
+                for (int message = 0; message < channel.sent(); message++) {
+                    int number = channel.number(message);
+                    if (number < PacketNumbers.BITS && has(bits, number)) {
+                        messages.add(message);
+                    }
                 }
+                state[channel.slot()] = channel.content(messages.build());
             }
-            state[channel.slot()] = channel.content(messages.build());
         }
     }
 

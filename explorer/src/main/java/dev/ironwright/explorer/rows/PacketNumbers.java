@@ -47,6 +47,7 @@ public final class PacketNumbers {
 
     /// Numbers a new packet. The caller must hold the lock on the tables.
     Entry add(Channel channel, int message, Packet<?> packet, boolean receivable) {
+        assert channel.holdsLock();
         int host = channel.to();
         boolean full = hostWords[host] == 0 || words.get(lastWord[host]).size() == bitsPerWord;
         if (full && hostWords[host] < wordsPerHost && wordCount < MAX_WORDS) {

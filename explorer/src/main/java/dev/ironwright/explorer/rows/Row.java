@@ -81,6 +81,7 @@ public final class Row {
     private boolean reused;
 
     private Row(int id, Builder from) {
+        assert from.consumed < 0 || from.channel >= 0 : "a delivery needs a channel";
         this.id = id;
         host = from.host;
         channel = from.channel;

@@ -60,6 +60,7 @@ final class RowCache {
     /// Returns an entry for a row that is absent, and caches it if its ids are small enough. Earlier
     /// entries may become invalid.
     int put(int a, int b, Row row) {
+        assert get(a, b) == ABSENT;
         if (words > MAX_WORDS) {
             clear();
         }

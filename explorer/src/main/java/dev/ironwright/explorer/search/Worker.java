@@ -165,6 +165,7 @@ public class Worker {
             failed(e, parent, -1);
         }
         generated.setPlain(generated.getPlain() + enabled.transitions());
+        assert expanded.getPlain() % RowInputs.CHECKED_ONE_IN != 0 || lastRowsMatch();
         flush();
         expanded.addAndGet(1);
     }
@@ -180,6 +181,7 @@ public class Worker {
         int slots = slots();
         for (int i = 0; i < chunk.size(); i++) {
             expand(chunk, i, slots);
+            assert i % RowInputs.CHECKED_ONE_IN != 0 || lastRowsMatch();
             if (parentCount == parents.length || candidates.count() >= BATCH) {
                 flush();
             }
@@ -201,6 +203,11 @@ public class Worker {
             failed(e, parent, -1);
         }
         generated.setPlain(generated.getPlain() + enabled.transitions());
+    }
+
+    /// Returns true if the cached rows of the most recently expanded state belong to that state.
+    private boolean lastRowsMatch() {
+        return RowInputs.match(tables, parents[parentCount - 1], enabled);
     }
 
     private void generateSuccessors(int parent, long fingerprint, long asleep) {

@@ -1,6 +1,7 @@
 package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -8,21 +9,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/// The thread pool of a search, with a watchdog for model code that hangs.
-///
-/// Java cannot stop a thread in an infinite loop, so such a thread is abandoned. It is a daemon
-/// and does not keep the JVM alive.
+/// The thread pool of a search. Waiting for a task also detects model code that hangs, whose
+/// thread is then abandoned; see [Watchdog].
 public final class WorkerPool implements AutoCloseable {
-
-    private static final long TICK_MILLIS = 100;
 
     private final Tables tables;
     private final Plan plan;
@@ -102,30 +96,25 @@ public final class WorkerPool implements AutoCloseable {
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
     public <T> T await(CompletableFuture<T> task, Runnable tick) {
-        while (true) {
-            try {
-                return task.get(TICK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException _) {
-                tick.run();
-                tables.hanging(plan.stepTime().toNanos())
-                        .ifPresent(mistake -> {
-                            throw new MistakeException(mistake);
-                        });
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CompletionException(e);
-            } catch (ExecutionException e) {
-                throw rethrown(e);
-            }
+        try {
+            var _ = Watchdog.await(task, () -> poll(tick));
+            return Watchdog.resultOf(task);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
         }
     }
 
-    private static RuntimeException rethrown(ExecutionException e) {
-        return switch (e.getCause()) {
-            case RuntimeException cause -> cause;
-            case Error cause -> throw cause;
-            case null, default -> new CompletionException(e);
-        };
+    /// Runs the periodic task, and returns true unless model code hangs.
+    ///
+    /// @throws MistakeException if a step exceeds the plan's step timeout
+    private boolean poll(Runnable tick) {
+        tick.run();
+        var hang = tables.hanging(plan.stepTime().toNanos());
+        if (hang.isPresent()) {
+            throw new MistakeException(hang.get());
+        }
+        return true;
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class ModelInvoker {
     private final Labels labels;
     private final StepRunner runner;
     private final boolean constrained;
-    private volatile Watch[] watches = {};
+    private final Watchdog watchdog = new Watchdog();
 
     public ModelInvoker(Instance instance) {
         model = instance.model().type();
@@ -38,21 +38,8 @@ public final class ModelInvoker {
     }
 
     /// Returns the watch of the current thread.
-    @SuppressWarnings("ReferenceEquality")
     public Watch watch() {
-        for (var watch : watches) {
-            if (watch.thread() == Thread.currentThread()) {
-                return watch;
-            }
-        }
-        return newWatch();
-    }
-
-    private synchronized Watch newWatch() {
-        var watch = new Watch();
-        var alive = Stream.of(watches).filter(each -> each.thread().isAlive());
-        watches = Stream.concat(alive, Stream.of(watch)).toArray(Watch[]::new);
-        return watch;
+        return watchdog.watch();
     }
 
     /// Evaluates an action, without applying step constraints.
@@ -60,7 +47,7 @@ public final class ModelInvoker {
     /// @throws MistakeException if the step throws or returns null
     public Outcome<?> invoke(Action<?> action, Object state, Object read, Local at) {
         var watch = watch();
-        watch.enter(Watch.Code.STEP, action, state, at);
+        watch.enter(new Watch.StepCall(false, action, state, at));
         try {
             return Objects.requireNonNull(
                     StepRunner.evaluate(action, state, read, at), "the step returned null");
@@ -76,14 +63,22 @@ public final class ModelInvoker {
     /// Applies the step constraints to the result of an action.
     public Outcome<?> applyStepConstraints(
             Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
-        if (!constrained) {
-            return answer;
-        }
+        return constrained ? applyStepConstraints(runner, action, state, read, at, answer) : answer;
+    }
+
+    /// Applies only the step constraints of the given runner to the result of an action.
+    public Outcome<?> applyStepConstraints(
+            StepRunner constraints,
+            Action<?> action,
+            Object state,
+            Object read,
+            Local at,
+            Outcome<?> answer) {
         var watch = watch();
-        watch.enter(Watch.Code.STEP_CONSTRAINT, action, state, at);
+        watch.enter(new Watch.StepCall(true, action, state, at));
         return run(
                 watch,
-                () -> runner.applyStepConstraints(action, state, read, at, answer),
+                () -> constraints.applyStepConstraints(action, state, read, at, answer),
                 thrown -> threw(action, site(action, state, at), thrown));
     }
 
@@ -99,12 +94,14 @@ public final class ModelInvoker {
 
     /// @deprecated use [#invoke(Action, Object, Object, Local)]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
         return invoke(action, state, read, at);
     }
 
     /// @deprecated use [#invoke(Class, String, Supplier, Function)]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
             Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         return invoke(type, method, code, mistaken);
@@ -112,6 +109,7 @@ public final class ModelInvoker {
 
     /// @deprecated use [#applyStepConstraints]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> taken(
             Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
         return applyStepConstraints(action, state, read, at, answer);
@@ -247,27 +245,30 @@ public final class ModelInvoker {
 
     /// The step that has been running for longer than this, as a mistake.
     public Optional<Mistake> hanging(long nanos) {
-        return Stream.of(watches)
-                .flatMap(watch -> watch.hanging(nanos).stream())
-                .findFirst()
-                .map(call -> hangs(call, nanos));
+        return watchdog.hangingCall(nanos).map(call -> hangError(call, nanos));
     }
 
-    private Mistake hangs(Watch.Call call, long nanos) {
-        var what =
-                switch (call.code()) {
-                    case STEP -> "a step";
-                    case STEP_CONSTRAINT -> "a step constraint";
-                    case OTHER -> "code in " + ((Class<?>) call.subject()).getSimpleName();
-                };
-        var site =
-                call.subject() instanceof Action<?> action
-                        ? site(action, call.detail(), Objects.requireNonNull(call.at()))
-                        : Mistake.Site.of((Class<?>) call.subject(), (String) call.detail());
+    private Mistake hangError(Watch.Call call, long nanos) {
+        return switch (call) {
+            case Watch.StepCall(boolean constraints, var action, var state, var at) ->
+                    hangError(
+                            constraints ? "a step constraint" : "a step",
+                            site(action, state, at),
+                            nanos);
+            case Watch.MethodCall(var type, var method) ->
+                    hangError(
+                            "code in " + type.getSimpleName(),
+                            Mistake.Site.of(type, method),
+                            nanos);
+            case Watch.SiteCall(var site) -> hangError("model code", site.get(), nanos);
+        };
+    }
+
+    private static Mistake hangError(String subject, Mistake.Site site, long nanos) {
         return new Mistake(
                 Mistake.Kind.STEP_HANGS,
                 site,
-                "%s did not return within %d s".formatted(what, nanos / 1_000_000_000),
+                "%s did not return within %d s".formatted(subject, nanos / 1_000_000_000),
                 "Check for an infinite loop or a blocking call.");
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 ///
 /// Long gaps between polls and debugger suspensions are discounted, so that a stopped process,
 /// system sleep or a breakpoint does not cause a timeout.
-public final class StepTimer {
+final class StepTimer {
 
     /// Above this between two looks, something held the one who looks as well.
     private static final long LONGEST_LOOK = 1_000_000_000;
@@ -21,7 +21,7 @@ public final class StepTimer {
     private long looked;
     private long ran;
 
-    public StepTimer() {
+    StepTimer() {
         this(System::nanoTime, StepTimer::isHeld);
     }
 
@@ -41,7 +41,7 @@ public final class StepTimer {
     /// @param running what runs now, another object each time that code of the model is run
     /// @param thread where it runs
     @SuppressWarnings("ReferenceEquality") // two runs of the same code are equal
-    public synchronized boolean hasExceeded(Object running, Thread thread, long nanos) {
+    synchronized boolean hasExceeded(Object running, Thread thread, long nanos) {
         long now = nanoTime.getAsLong();
         if (running == code) {
             ran += Math.min(now - looked, LONGEST_LOOK);

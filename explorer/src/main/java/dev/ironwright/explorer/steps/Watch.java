@@ -2,29 +2,30 @@ package dev.ironwright.explorer.steps;
 
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
 
-/// Records the call into model code that one thread is executing, so that another thread can
+/// Records the call into model code that one thread is executing, so that a [Watchdog] can
 /// report a call that hangs.
 public final class Watch {
 
-    /// The kinds of model code.
-    enum Code {
-        STEP,
-        STEP_CONSTRAINT,
-        OTHER
-    }
+    /// A call into model code that is in progress.
+    sealed interface Call {}
 
-    /// A call in progress.
-    ///
-    /// @param subject the action, or the class that declares the method
-    /// @param detail the state on which the action runs, or the name of the method
-    /// @param at the context of the action
-    record Call(Code code, Object subject, Object detail, @Nullable Local at) {}
+    /// A call of an action, or of the step constraints on its result.
+    record StepCall(boolean constraints, Action<?> action, Object state, Local at)
+            implements Call {}
+
+    /// A call of a method of a claim or of other model code.
+    record MethodCall(Class<?> type, String method) implements Call {}
+
+    /// A call whose site the caller computes if it hangs.
+    record SiteCall(Supplier<Mistake.Site> site) implements Call {}
 
     private static final int MIDDLE = 32;
 
@@ -40,11 +41,11 @@ public final class Watch {
 
     /// Records that a method of a claim or of other model code starts.
     public void enter(Class<?> type, String method) {
-        running.setRelease(MIDDLE, new Call(Code.OTHER, type, method, null));
+        running.setRelease(MIDDLE, new MethodCall(type, method));
     }
 
-    void enter(Code code, Action<?> action, Object state, Local at) {
-        running.setRelease(MIDDLE, new Call(code, action, state, at));
+    void enter(Call call) {
+        running.setRelease(MIDDLE, call);
     }
 
     /// Records that the call has ended.

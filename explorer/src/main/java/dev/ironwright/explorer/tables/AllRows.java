@@ -56,7 +56,9 @@ public final class AllRows {
 
     /// Returns the outcome of every crash evaluated so far.
     public List<HostCrash> crashes() {
-        return environment == null ? List.of() : environment.crashes().all();
+        synchronized (tables) {
+            return environment == null ? List.of() : environment.crashes().all();
+        }
     }
 
     /// Verifies that crashes treat interchangeable hosts and values alike.

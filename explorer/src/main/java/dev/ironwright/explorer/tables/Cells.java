@@ -67,6 +67,7 @@ final class Cells {
 
     /// Returns the cell for an input that occurs in a reached state.
     LocalCell reached(LocalCell.Key key, Object state, Object read) {
+        assert Thread.holdsLock(tables);
         var cell = cell(key, state, read);
         if (onReached != null) {
             onReached.accept(cell);
@@ -76,11 +77,13 @@ final class Cells {
 
     /// Sets the listener for reached cells, which may see a cell more than once.
     void onReached(Consumer<LocalCell> listener) {
+        assert Thread.holdsLock(tables);
         onReached = listener;
     }
 
     /// Returns the cell for a key, evaluating the action on a cache miss.
     LocalCell cell(LocalCell.Key key, Object state, Object read) {
+        assert Thread.holdsLock(tables);
         var known = cells.get(key);
         if (known != null) {
             return known;
@@ -109,6 +112,7 @@ final class Cells {
 
     /// Evicts a cell, unless it is a packet delivery, which several rows share.
     void evict(LocalCell cell) {
+        assert Thread.holdsLock(tables);
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             cells.remove(cell.key());
             evicted++;
@@ -117,6 +121,7 @@ final class Cells {
 
     /// Corrects the cell count when an evicted row is rebuilt.
     void restoreEvicted(LocalCell cell) {
+        assert Thread.holdsLock(tables);
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             evicted--;
             size = cells.size() + evicted;
@@ -298,6 +303,7 @@ final class Cells {
     ///
     /// @throws MistakeException if a result differs or an action modified its input
     void verify() {
+        assert Thread.holdsLock(tables);
         var values = new UnchangedValues(tables);
         while (!unverified.isEmpty()) {
             var cell = unverified.removeLast();
@@ -311,6 +317,11 @@ final class Cells {
                 throw StepMistakes.unstable(site(cell), cell.answer(), again);
             }
         }
+    }
+
+    /// Returns true if the current thread holds the lock on the tables, for assertions.
+    boolean holdsLock() {
+        return Thread.holdsLock(tables);
     }
 
     boolean areCached() {
@@ -339,10 +350,12 @@ final class Cells {
     }
 
     String reason(int id) {
+        assert Thread.holdsLock(tables);
         return reasons.get(id);
     }
 
     int nextEvent() {
+        assert Thread.holdsLock(tables);
         return events++;
     }
 
@@ -352,6 +365,7 @@ final class Cells {
 
     /// Every cell as values.
     List<Cell> all() {
+        assert Thread.holdsLock(tables);
         return cells.values().stream()
                 .map(cell -> cell.asValue(tables.instance().hosts()))
                 .toList();

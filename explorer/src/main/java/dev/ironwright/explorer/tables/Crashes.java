@@ -54,6 +54,7 @@ final class Crashes {
 
     /// The ids of the states in which a crash in this state can leave a host.
     List<Integer> survivors(int host, int state) {
+        assert Thread.holdsLock(tables);
         int index = indexes.get(host, state);
         if (index != PairMap.ABSENT) {
             return known.get(index).after;
@@ -69,6 +70,7 @@ final class Crashes {
 
     /// Returns every crash evaluated so far.
     List<HostCrash> all() {
+        assert Thread.holdsLock(tables);
         var all = new ArrayList<HostCrash>();
         for (var crash : known) {
             var states = tables.states(crash.host);
@@ -84,6 +86,7 @@ final class Crashes {
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when one does not
     void checkSymmetry(List<Equivariance.Exchange> exchanges) {
+        assert Thread.holdsLock(tables);
         int most = unchecked.size() + MAX_UNREACHED;
         for (int i = 0; i < most && !unchecked.isEmpty(); i++) {
             var crash = unchecked.remove();

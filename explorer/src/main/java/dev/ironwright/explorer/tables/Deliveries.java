@@ -40,6 +40,7 @@ final class Deliveries {
 
     /// Adds the transitions for a channel content and a receiver state.
     void add(Row.Builder row, Channel channel, int state, int content) {
+        assert Thread.holdsLock(tables);
         var network = instance.setup().network();
         var packets = channel.content(content);
         int deliverable = network.ordered() ? 1 : packets.length();
@@ -63,6 +64,7 @@ final class Deliveries {
 
     /// Adds the transitions that receive one packet, whatever else the channel contains.
     void addPacket(Row.Builder row, Channel channel, int state, int message) {
+        assert Thread.holdsLock(tables);
         if (instance.setup().network().consumes()) {
             row.consuming(message);
         }

@@ -58,8 +58,10 @@ public final class Equivariance {
         this.exchanges = List.copyOf(exchanges);
         filters = new InboxFilters(tables, exchanges);
         ghosts = new GhostSymmetryCheck(tables, exchanges);
-        tables.cellTable().onReached(this::reached);
-        tables.journal().setSymmetryCheck(this::check);
+        synchronized (tables) {
+            tables.cellTable().onReached(this::reached);
+            tables.journal().setSymmetryCheck(this::check);
+        }
     }
 
     private void reached(LocalCell cell) {

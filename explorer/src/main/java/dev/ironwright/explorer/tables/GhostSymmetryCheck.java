@@ -42,6 +42,7 @@ final class GhostSymmetryCheck {
             Equivariance.Exchange exchange,
             Map<ImmutableIntArray, Event> events,
             Map<ImmutableIntArray, Event> imageEvents) {
+        assert Thread.holdsLock(tables);
         events.forEach((effect, event) ->
                 images.put(
                         new Pair(exchange, event.id()),
@@ -49,6 +50,7 @@ final class GhostSymmetryCheck {
     }
 
     void check() {
+        assert Thread.holdsLock(tables);
         int most = met.size() + MAX_UNREACHED;
         for (int i = 0; i < most && !met.isEmpty(); i++) {
             var update = met.remove();

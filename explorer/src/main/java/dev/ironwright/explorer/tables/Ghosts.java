@@ -40,6 +40,7 @@ final class Ghosts {
 
     /// Callers hold the lock.
     int id(Object value) {
+        assert Thread.holdsLock(lock);
         return values.id(value);
     }
 
@@ -49,6 +50,7 @@ final class Ghosts {
 
     /// Indexes a row's events, which the journal refers to by id.
     void remember(Event[] ofRow) {
+        assert Thread.holdsLock(lock);
         for (var event : ofRow) {
             events.put(event.id(), event);
         }
@@ -56,6 +58,7 @@ final class Ghosts {
 
     /// The event with this id. Callers hold the lock.
     Event event(int id) {
+        assert Thread.holdsLock(lock);
         return Objects.requireNonNull(events.get(id));
     }
 

@@ -93,11 +93,13 @@ final class HostsReader {
     ///
     /// @param place the host's index in [#hosts]
     int state(int id, int place) {
+        assert Thread.holdsLock(tables);
         return all.get(id).get(place);
     }
 
     /// Returns the argument to pass to the action. The caller must hold the lock on the tables.
     Hosts<?> value(int id) {
+        assert Thread.holdsLock(tables);
         var states = new ArrayList<At<Object>>();
         for (int place = 0; place < hosts.length; place++) {
             var host = tables.instance().hosts().get(hosts[place]);

@@ -150,6 +150,7 @@ public final class Images {
 
     /// Replays a journal entry. The caller must hold the lock on the tables.
     void replay(Question question, int slot, int id) {
+        assert Thread.holdsLock(tables);
         switch (question) {
             case IMAGE_SLOT -> computeSlot(slot);
             case IMAGE -> compute(slot, id);
@@ -161,6 +162,7 @@ public final class Images {
     }
 
     private int imageOf(int slot, int id) {
+        assert Thread.holdsLock(tables);
         if (slot < tables.hosts()) {
             var image = renaming.apply(tables.states(slot).value(id));
             return tables.states(hosts[slot]).id(image);
@@ -189,6 +191,7 @@ public final class Images {
 
     /// The id of a message's image in the image of its channel. Callers hold the lock of the tables.
     int message(Channel channel, int message) {
+        assert Thread.holdsLock(tables);
         var image = tables.channelAt(slot(channel.slot()));
         int known = image.sent();
         int id = image.message(message(channel.packet(message)));
@@ -200,6 +203,7 @@ public final class Images {
 
     /// The messages' images, sorted. Callers hold the lock of the tables.
     ImmutableIntArray messages(Channel channel, ImmutableIntArray messages) {
+        assert Thread.holdsLock(tables);
         var images = messages.stream().map(each -> message(channel, each));
         return ImmutableIntArray.copyOf(
                 tables.instance().setup().network().ordered() ? images : images.sorted());
@@ -208,6 +212,7 @@ public final class Images {
     /// Returns the index of the permuted action, or -1 if it does not exist. The caller must
     /// hold the lock on the tables.
     int action(int action) {
+        assert Thread.holdsLock(tables);
         return actionImages.computeIfAbsent(action, this::imageOfAction);
     }
 

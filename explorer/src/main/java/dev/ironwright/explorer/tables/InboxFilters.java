@@ -24,6 +24,7 @@ final class InboxFilters {
 
     /// Checks the messages sent since the last call.
     void check() {
+        assert Thread.holdsLock(tables);
         for (var each : tables.rowTable().untimed().readers) {
             for (var channel : tables.channels()) {
                 if (each.reader().covers(channel)) {

@@ -73,7 +73,7 @@ public final class InboxReader implements StepInput.Inboxes {
 
     /// Caches, for each content of one channel, the id of the messages that pass the inbox
     /// filter.
-    private static final class ChannelViews {
+    private final class ChannelViews {
         final Channel channel;
 
         /// The view of each content plus 1.
@@ -90,6 +90,7 @@ public final class InboxReader implements StepInput.Inboxes {
 
         /// Callers hold the lock of the tables.
         void cache(int content, int view) {
+            assert Thread.holdsLock(tables);
             if (content >= views.length) {
                 views = Arrays.copyOf(views, Math.max(2 * views.length, content + 1));
             }
@@ -220,6 +221,7 @@ public final class InboxReader implements StepInput.Inboxes {
     }
 
     private int viewId(ViewKey key) {
+        assert Thread.holdsLock(tables);
         var known = viewIds.putIfAbsent(key, views.size());
         if (known != null) {
             return known;
@@ -304,6 +306,7 @@ public final class InboxReader implements StepInput.Inboxes {
     /// Returns the id of the permuted inbox in another reader. The caller must hold the lock on
     /// the tables.
     int image(int inbox, Images images, InboxReader other) {
+        assert Thread.holdsLock(tables);
         var renamed = new TreeMap<Integer, ImmutableIntArray>();
         for (int view : foldViews.get(inbox)) {
             var key = views.get(view).key;

@@ -40,6 +40,7 @@ final class InitialStates {
     /// @throws MistakeException if there are none
     /// @throws LimitReachedException if the enumeration is stopped
     List<int[]> all() {
+        assert Thread.holdsLock(tables);
         requireSomething();
         var combinations = combinations();
         var states = new ArrayList<int[]>();

@@ -13,8 +13,8 @@ import java.util.List;
 /// identical transition tables.
 ///
 /// Ids depend on evaluation order, so replaying the log reproduces them. Each entry includes
-/// hashes of its results, which detect changes to the model. The caller must hold the lock on
-/// the tables.
+/// hashes of its results, which detect changes to the model. The public methods take the lock on the
+/// tables, and all others require it.
 public final class Journal {
 
     /// The kinds of computation recorded in the checkpoint journal. Ordinals are stored on
@@ -92,6 +92,7 @@ public final class Journal {
     private static final int COUNT_SHIFT = 32;
     private static final int COUNT_MASK = (1 << 24) - 1;
 
+    private final Object lock;
     private long[] words = new long[1 << 10];
     private int size;
     private final List<LocalCell> cells = new ArrayList<>();
@@ -102,9 +103,21 @@ public final class Journal {
     private boolean on;
     private boolean whole;
 
+    /// Creates a journal that belongs to no tables.
+    public Journal() {
+        this(new Object());
+    }
+
+    /// @param lock the lock on the tables
+    Journal(Object lock) {
+        this.lock = lock;
+    }
+
     /// Starts recording.
     public void begin() {
-        on = true;
+        synchronized (lock) {
+            on = true;
+        }
     }
 
     boolean isOn() {
@@ -113,6 +126,7 @@ public final class Journal {
 
     /// Registers a permutation, and returns its index for journal entries.
     int take(Images images) {
+        assert Thread.holdsLock(lock);
         renamings.add(images);
         return renamings.size() - 1;
     }
@@ -123,6 +137,7 @@ public final class Journal {
 
     /// Sets the symmetry check to run on replay.
     void setSymmetryCheck(Runnable computation) {
+        assert Thread.holdsLock(lock);
         symmetryCheck = computation;
     }
 
@@ -133,6 +148,7 @@ public final class Journal {
     /// Records a computation as one entry. Nested computations are omitted, because replay
     /// repeats them in the same order.
     void recordAsOne(Question question, Runnable computation) {
+        assert Thread.holdsLock(lock);
         whole = true;
         try {
             computation.run();
@@ -144,6 +160,7 @@ public final class Journal {
 
     /// Adds a cell's result hash to the next entry.
     void evaluated(LocalCell cell, long answer) {
+        assert Thread.holdsLock(lock);
         if (on) {
             if (answered == 0) {
                 cells.clear();
@@ -155,6 +172,7 @@ public final class Journal {
 
     /// Discards the pending result hashes, which an earlier entry already contains.
     void skip() {
+        assert Thread.holdsLock(lock);
         answered = 0;
     }
 
@@ -184,6 +202,7 @@ public final class Journal {
 
     @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the format
     private void append(Question question, int tick, int a, int b, int c, long result) {
+        assert Thread.holdsLock(lock);
         if (!on || whole) {
             return;
         }
@@ -214,10 +233,12 @@ public final class Journal {
 
     /// Removes and returns the entries recorded since the last call.
     public ImmutableLongArray drain() {
-        var all = ImmutableLongArray.copyOf(Arrays.copyOf(words, size));
-        size = 0;
-        answered = 0;
-        return all;
+        synchronized (lock) {
+            var all = ImmutableLongArray.copyOf(Arrays.copyOf(words, size));
+            size = 0;
+            answered = 0;
+            return all;
+        }
     }
 
     /// Decodes the entry at an offset in drained data.

@@ -30,6 +30,7 @@ final class JournalReplay {
     ///
     /// @throws CheckpointException if a result differs
     void replay(ImmutableLongArray journal) {
+        assert Thread.holdsLock(tables);
         tables.journal().begin();
         int at = 0;
         while (at < journal.length()) {

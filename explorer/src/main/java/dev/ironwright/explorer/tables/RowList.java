@@ -67,6 +67,7 @@ final class RowList {
 
     /// Puts a row into a map, unless one is there already. Callers hold the lock of the tables.
     Row put(RowMap map, int a, int b, Row.Builder builder) {
+        assert cells.holdsLock();
         int known = map.id(a, b);
         if (known != PairMap.ABSENT) {
             var there = rows[known];
@@ -91,6 +92,7 @@ final class RowList {
     }
 
     private Row putBack(RowMap map, int a, int b, Row.Builder builder, int id) {
+        assert isEvicted(id);
         builder.cells().forEach(cells::restoreEvicted);
         var row = builder.again().build(id);
         rows[id] = row;
@@ -100,6 +102,7 @@ final class RowList {
 
     @SuppressWarnings("NullAway") // null marks an evicted row
     private void evictUnused() {
+        assert cells.holdsLock();
         long met = recent.stream().filter(each -> each.row.wasMet()).count();
         if (FEW * met <= recent.size()) {
             evicted = Arrays.copyOf(evicted, rows.length);
@@ -126,6 +129,7 @@ final class RowList {
 
     /// Returns the coverage that each use of a row contributes.
     RowUse use(int id) {
+        assert cells.holdsLock();
         var row = rows[id];
         return row == null ? evicted[id] : row.use();
     }

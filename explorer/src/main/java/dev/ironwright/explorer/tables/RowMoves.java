@@ -18,6 +18,7 @@ record RowMoves(Tables tables, Cells cells) {
     record From(int state, int rest, int shared, long change) {}
 
     void add(Row.Builder row, From from, LocalCell cell) {
+        assert Thread.holdsLock(tables);
         row.holds(cell);
         for (var move : cell.moves()) {
             int host = cell.key().host();

@@ -19,6 +19,7 @@ final class RowRebuilder {
 
     /// Replays a journal entry for a row or an inbox.
     void replay(Journal.Entry entry) {
+        assert Thread.holdsLock(tables);
         int a = entry.a();
         int b = entry.b();
         int c = entry.c();
@@ -47,6 +48,7 @@ final class RowRebuilder {
 
     /// Rebuilds the evicted rows.
     void restoreEvicted() {
+        assert Thread.holdsLock(tables);
         for (int host = 0; host < tables.hosts(); host++) {
             int self = host;
             restoreEvicted(rows.ownRows[host], (state, _) -> rows.buildOwn(self, state));

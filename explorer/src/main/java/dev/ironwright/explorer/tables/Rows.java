@@ -410,6 +410,7 @@ final class Rows {
 
     /// Journals a new row, unless it was rebuilt after eviction.
     Row journaled(Question question, int a, int b, int c, Row row) {
+        assert Thread.holdsLock(tables);
         if (row.again) {
             tables.journal().skip();
         } else if (tables.journal().isOn()) {

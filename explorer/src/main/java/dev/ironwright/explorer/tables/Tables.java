@@ -68,7 +68,7 @@ public final class Tables implements SlotValues {
     private final Cells cells;
     private final ModelInvoker steps;
     private final Ghosts ghosts;
-    private final Journal journal = new Journal();
+    private final Journal journal = new Journal(this);
     private final AllRows rows;
     private final @Nullable Environments environments;
     private final int firstChannel;
@@ -131,7 +131,8 @@ public final class Tables implements SlotValues {
         cells = new Cells(this, steps);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
-        channels = new Channels(instance, firstChannel, optimizations.isEager(), this::receives);
+        channels =
+                new Channels(instance, firstChannel, optimizations.isEager(), this::receives, this);
         packetBits = new PacketBits(channels, firstChannel);
         rows = new AllRows(this, cells, optimizations.threshold(RowList.MANY, 4));
         this.transitions = transitions.apply(this, ghosts);
@@ -167,6 +168,7 @@ public final class Tables implements SlotValues {
 
     /// @deprecated use [#replayJournal]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public void retell(ImmutableLongArray written) {
         replayJournal(written);
     }
@@ -299,9 +301,7 @@ public final class Tables implements SlotValues {
     /// Converts a state in place if it is in bit form.
     public void toIds(int[] state) {
         if (packetBits.isBits(state)) {
-            synchronized (this) {
-                packetBits.toIds(state);
-            }
+            packetBits.toIds(state);
         }
     }
 
@@ -315,7 +315,9 @@ public final class Tables implements SlotValues {
     }
 
     public int ghostId(Object value) {
-        return ghosts.id(value);
+        synchronized (this) {
+            return ghosts.id(value);
+        }
     }
 
     /// Returns the id of the ghost variables after an event.
@@ -393,6 +395,7 @@ public final class Tables implements SlotValues {
 
     /// @deprecated use [#invoke]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
             Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
         return invoke(type, method, code, mistaken);

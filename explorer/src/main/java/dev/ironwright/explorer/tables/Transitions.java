@@ -121,6 +121,7 @@ class Transitions {
     }
 
     private int computeTaking(Channel channel, int content, int message) {
+        assert channel.content(content).contains(message) : "the message is not in flight";
         synchronized (tables) {
             int known = channel.afterTaking(content, message);
             if (known != PairMap.ABSENT) {

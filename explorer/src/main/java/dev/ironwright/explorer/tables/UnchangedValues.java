@@ -29,6 +29,7 @@ final class UnchangedValues {
 
     /// Returns true if all inputs of a cell still have their original hashes.
     boolean of(LocalCell cell) {
+        assert Thread.holdsLock(tables);
         var key = cell.key();
         int read = (int) key.read();
         return switch (cell.action().action()) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// Computes a state's rank in a liveness proof chain: the index of the last link whose
-/// condition it satisfies. Callers must hold the lock on the tables.
+/// condition it satisfies.
 final class ChainRanks implements FixedTuple.Asked {
 
     /// In no link, and not at the end.
@@ -45,7 +45,7 @@ final class ChainRanks implements FixedTuple.Asked {
         return last + 1;
     }
 
-    private void checkShape(Claim claim, List<Link> links) {
+    private synchronized void checkShape(Claim claim, List<Link> links) {
         var now = links.stream().map(link -> new Shape(link.name(), link.helper())).toList();
         if (shape == null) {
             shape = now;

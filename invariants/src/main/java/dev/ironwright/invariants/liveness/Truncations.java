@@ -154,8 +154,8 @@ final class Truncations {
     private List<? extends Outcome.Move<?>> allowed(
             StepRunner runner, LocalCell cell, Action<?> action, Outcome<?> answer) {
         var local = instance.local(cell.key().host());
-        return switch (runner.applyStepConstraints(
-                action, cell.state(), cell.read(), local, answer)) {
+        return switch (tables.invoker()
+                .applyStepConstraints(runner, action, cell.state(), cell.read(), local, answer)) {
             case Outcome.Skip<?> _ -> List.of();
             case Outcome.Stay<?> _ -> List.of(Outcome.to(cell.state()));
             case Outcome.Move<?> move -> List.of(move);
@@ -206,10 +206,14 @@ final class Truncations {
                     () ->
                             LaterTicks.after(lastTick.orElseThrow())
                                     .anyMatch(tick -> !movesAt(tick, cell).equals(moves)),
-                    _ -> Mistake.malformed(type, "a step fails after the last tick", "").mistake());
+                    _ -> lateFailure(type));
         } catch (MistakeException _) {
             return true;
         }
+    }
+
+    private static Mistake lateFailure(Class<?> action) {
+        return Mistake.malformed(action, "a step fails after the last tick", "").mistake();
     }
 
     private List<?> movesAt(int tick, LocalCell cell) {
@@ -221,10 +225,19 @@ final class Truncations {
                                         ? new Clock(tick)
                                         : Records.get(it, cell.action().action()))
                         .toArray();
-        Action<?> action = Records.construct(type, values);
+        Action<?> action =
+                tables.invoke(
+                        type,
+                        "step",
+                        () -> Records.construct(type, values),
+                        _ -> lateFailure(type));
         var answer =
-                StepRunner.evaluate(
-                        action, cell.state(), cell.read(), instance.local(cell.key().host()));
+                tables.invoker()
+                        .invoke(
+                                action,
+                                cell.state(),
+                                cell.read(),
+                                instance.local(cell.key().host()));
         return allowed(assumed, cell, action, answer);
     }
 }

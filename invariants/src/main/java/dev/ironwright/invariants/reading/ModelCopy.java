@@ -13,6 +13,7 @@ import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Loads a second copy of a model's classes, instrumented by [ReadInstrumentation].
 ///
@@ -28,7 +29,7 @@ final class ModelCopy extends ClassLoader {
 
     private final ClassLoader model;
     private final ClassFile file;
-    private final Map<Class<?>, Map<String, Field>> fields = new HashMap<>();
+    private final Map<Class<?>, Map<String, Field>> fields = new ConcurrentHashMap<>();
     final ReadRecorder notes = new ReadRecorder();
 
     ModelCopy(Class<?> model) {
@@ -58,7 +59,7 @@ final class ModelCopy extends ClassLoader {
     }
 
     /// Returns the field of a record component, or null if there is none. An accessor would not
-    /// do, because it may be overridden. Callers hold the lock of the tables.
+    /// do, because it may be overridden.
     @Nullable Field field(Class<?> record, String component) {
         return fields.computeIfAbsent(record, ModelCopy::fields).get(component);
     }

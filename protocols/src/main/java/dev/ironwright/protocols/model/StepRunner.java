@@ -115,12 +115,16 @@ public final class StepRunner {
         };
     }
 
-    /// The former name of [#evaluate].
+    /// @deprecated use [#evaluate]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static Outcome<?> answer(Action<?> action, Object state, Object read, Local at) {
         return evaluate(action, state, read, at);
     }
 
-    /// The former name of [#applyStepConstraints].
+    /// @deprecated use [#applyStepConstraints]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> taken(
             Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
         return applyStepConstraints(action, state, read, at, outcome);

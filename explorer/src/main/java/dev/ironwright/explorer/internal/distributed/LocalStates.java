@@ -24,6 +24,7 @@ final class LocalStates {
 
     /// The caller must hold the lock on the tables.
     LocalStates(StableStates stable, Tables tables, StateBlock block) {
+        assert Thread.holdsLock(tables);
         this.tables = tables;
         this.block = block;
         slots = new int[block.width()];

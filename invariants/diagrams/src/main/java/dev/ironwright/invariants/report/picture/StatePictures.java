@@ -3,6 +3,7 @@ package dev.ironwright.invariants.report.picture;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.invariants.report.picture.StatePicture.Item;
 import dev.ironwright.invariants.report.picture.StatePicture.Subject;
 import dev.ironwright.protocols.At;
@@ -33,9 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -43,7 +41,10 @@ import java.util.stream.Stream;
 /// instead.
 public final class StatePictures {
 
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String TIMEOUT_MESSAGE =
+            "Drawing timed out after %d s. Check the Picture records for infinite loops."
+                    .formatted(TIMEOUT.toSeconds());
 
     /// Of a host that nobody has drawn there is only the name.
     private static final Shape EMPTY = Shape.of(Shape.Form.TEXT, "", List.of());
@@ -74,7 +75,7 @@ public final class StatePictures {
     /// so in all of them.
     public static List<StatePicture> of(Instance instance, List<GlobalState> states) {
         var pictures = new StatePictures(instance);
-        return withTimeout(
+        return drawOrElse(
                 () -> states.stream().map(pictures::picture).toList(),
                 error ->
                         Collections.nCopies(
@@ -90,7 +91,7 @@ public final class StatePictures {
     /// Draws a state and some of its packets. Hosts and packets without a picture are omitted.
     public static Parts withPackets(Instance instance, GlobalState state, List<Packet<?>> packets) {
         return isDrawn(instance)
-                ? withTimeout(
+                ? drawOrElse(
                         () -> new StatePictures(instance).parts(state, packets),
                         error -> new Parts(Map.of(), List.of(error), Map.of()))
                 : new Parts(Map.of(), List.of(), Map.of());
@@ -128,18 +129,11 @@ public final class StatePictures {
                 && type.components().getFirst() instanceof Component.Packets;
     }
 
-    private static <T> T withTimeout(Callable<T> drawing, Function<Shape, T> timedOut) {
-        var task = new FutureTask<>(drawing);
-        // What never returns is left behind.
-        Thread.ofPlatform().daemon().name("pictures").start(task);
+    /// Draws on a separate thread. After the timeout, passes an error box to `timedOut` instead.
+    private static <T> T drawOrElse(Callable<T> drawing, Function<Shape, T> timedOut) {
         try {
-            return task.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException _) {
-            var late =
-                    failed(
-                            "Drawing timed out after %d s. Check the Picture records for infinite loops."
-                                    .formatted(LONGEST.toSeconds()));
-            return timedOut.apply(late);
+            return Watchdog.callWithTimeout("pictures", TIMEOUT, drawing)
+                    .orElseGet(() -> timedOut.apply(failed(TIMEOUT_MESSAGE)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while drawing the state pictures", e);

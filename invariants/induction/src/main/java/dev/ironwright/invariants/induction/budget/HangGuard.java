@@ -1,84 +1,79 @@
 package dev.ironwright.invariants.induction.budget;
 
-import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Uninterruptibles;
-
-import dev.ironwright.explorer.steps.StepTimer;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/// A watchdog that enforces the time limits of an induction check and detects model code that
-/// hangs. Induction runs actions on unreachable states, where they may loop forever.
+/// Runs an induction check within its time budget and under a [Watchdog]. Induction runs actions
+/// on unreachable states, where they may loop forever.
 public final class HangGuard {
 
-    private static final ScopedValue<HangGuard> HERE = ScopedValue.newInstance();
-    private static final ScopedValue<TimeBudget> TIME = ScopedValue.newInstance();
-    private static final long LOOK_MILLIS = 100;
+    private static final ScopedValue<Watchdog> WATCHDOG = ScopedValue.newInstance();
+    private static final ScopedValue<TimeBudget> BUDGET = ScopedValue.newInstance();
 
-    /// So often it is looked whether what is late ends by itself.
-    private static final int LATE_LOOKS = 5;
+    /// The number of polls for which a task may run past its deadline before it is abandoned.
+    private static final int GRACE_POLLS = 5;
 
-    private final Duration longest;
-    private final StepTimer timer = new StepTimer();
-    private volatile @Nullable Running running;
+    private final Watchdog watchdog = new Watchdog();
+    private final Duration callTimeout;
+    private final TimeBudget budget;
+    private int latePolls;
 
-    private record Running(Thread thread, Supplier<Mistake.Site> site) {}
-
-    private HangGuard(Duration longest) {
-        this.longest = longest;
+    private HangGuard(Duration callTimeout, TimeBudget budget) {
+        this.callTimeout = callTimeout;
+        this.budget = budget;
     }
 
-    /// Decides something in a thread of its own, until it is done or its time is over.
+    /// Runs a task on a separate thread, and waits until it ends or the budget is exhausted.
     ///
-    /// What does not notice that is left behind; it ends when it next asks the model something.
+    /// A task that misses the deadline is abandoned, and ends at its next call into model code.
     ///
-    /// @param longest how long code of the model may take
-    /// @throws MistakeException when it has not returned for longer
-    public static void runWithWatchdog(Duration longest, TimeBudget budget, Runnable deciding) {
-        var hangGuard = new HangGuard(longest);
-        var task =
-                new FutureTask<>(
-                        () -> ScopedValue.where(HERE, hangGuard).where(TIME, budget).run(deciding),
-                        budget);
-        Thread.ofPlatform().daemon().name("induction").start(task);
-        int late = 0;
-        while (late < LATE_LOOKS) {
+    /// @param callTimeout the timeout for each call of [#invoke]
+    /// @throws MistakeException if a call exceeds that timeout
+    public static void runWithWatchdog(Duration callTimeout, TimeBudget budget, Runnable task) {
+        var guard = new HangGuard(callTimeout, budget);
+        var scope = ScopedValue.where(WATCHDOG, guard.watchdog).where(BUDGET, budget);
+        var future = Watchdog.start("induction", Executors.callable(() -> scope.run(task)));
+        try {
+            if (guard.awaitUninterruptibly(future)) {
+                var _ = Watchdog.resultOf(future);
+            }
+        } catch (TimeOver _) {
+            // The task has recorded its results so far.
+        }
+    }
+
+    /// Returns true when the task ends, or false if it is abandoned.
+    private boolean awaitUninterruptibly(Future<?> task) {
+        try {
+            return Watchdog.await(task, this::keepWaiting);
+        } catch (InterruptedException _) {
             try {
-                Uninterruptibles.getUninterruptibly(task, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                return;
-            } catch (TimeoutException _) {
-                hangGuard
-                        .hanging()
-                        .ifPresent(mistake -> {
-                            throw mistake.asException();
-                        });
-                late += budget.isOver() ? 1 : 0;
-            } catch (ExecutionException e) {
-                var cause = Objects.requireNonNull(e.getCause());
-                if (cause instanceof TimeOver) {
-                    return;
-                }
-                Throwables.throwIfUnchecked(cause);
-                throw new IllegalStateException(cause);
+                return awaitUninterruptibly(task);
+            } finally {
+                Thread.currentThread().interrupt();
             }
         }
     }
 
-    /// Does something that may take a part of the time; false when it was left because that was over.
+    private boolean keepWaiting() {
+        var site = watchdog.hangingSite(callTimeout);
+        if (site.isPresent()) {
+            throw hangError(site.get()).asException();
+        }
+        latePolls += budget.isOver() ? 1 : 0;
+        return latePolls < GRACE_POLLS;
+    }
+
+    /// Runs a task with a part of the budget. Returns false if that part ran out first.
     public static boolean within(TimeBudget part, Runnable work) {
         try {
-            ScopedValue.where(TIME, part).run(work);
+            ScopedValue.where(BUDGET, part).run(work);
             return true;
         } catch (TimeOver _) {
             checkDeadline();
@@ -86,45 +81,35 @@ public final class HangGuard {
         }
     }
 
-    /// Leaves what is being computed when its time is over.
+    /// Aborts the current task if its budget is exhausted.
     public static void checkDeadline() {
         if (isOver()) {
             throw new TimeOver();
         }
     }
 
-    /// Returns whether the time of the current computation is over.
+    /// Returns true if the budget of the current task is exhausted.
     public static boolean isOver() {
-        return TIME.isBound() && TIME.get().isOver();
+        return BUDGET.isBound() && BUDGET.get().isOver();
     }
 
-    /// Runs code of the model under the watch, when there is one in this thread.
+    /// Runs model code, under the watchdog if the current thread has one.
     public static <T> T invoke(Supplier<Mistake.Site> site, Supplier<T> code) {
-        if (!HERE.isBound()) {
+        if (!WATCHDOG.isBound()) {
             return code.get();
         }
         checkDeadline();
-        var hangGuard = HERE.get();
-        hangGuard.running = new Running(Thread.currentThread(), site);
-        try {
-            return code.get();
-        } finally {
-            hangGuard.running = null;
-        }
+        return WATCHDOG.get().run(site, code);
     }
 
-    private Optional<Mistake> hanging() {
-        var now = running;
-        return now == null || !timer.hasExceeded(now, now.thread, longest.toNanos())
-                ? Optional.empty()
-                : Optional.of(
-                        new Mistake(
-                                Mistake.Kind.STEP_HANGS,
-                                now.site.get(),
-                                "model code did not return within %d s in a type-correct state"
-                                        .formatted(longest.toSeconds()),
-                                "Look for a loop that does not terminate in an"
-                                        + " unreachable state. Return skip(\"…\") in that"
-                                        + " state, or exclude it from the field domains."));
+    private Mistake hangError(Mistake.Site site) {
+        return new Mistake(
+                Mistake.Kind.STEP_HANGS,
+                site,
+                "model code did not return within %d s in a type-correct state"
+                        .formatted(callTimeout.toSeconds()),
+                "Look for a loop that does not terminate in an"
+                        + " unreachable state. Return skip(\"…\") in that"
+                        + " state, or exclude it from the field domains.");
     }
 }

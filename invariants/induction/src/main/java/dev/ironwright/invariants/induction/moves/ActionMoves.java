@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.induction.moves;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
@@ -22,21 +24,20 @@ import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
-import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Evaluates one action of one host on every combination of the values that it reads.
 final class ActionMoves {
     private final StateSpace space;
-    private final StepRunner runner;
+    private final ModelInvoker invoker;
     private final Instance.BoundAction action;
     private final ImmutableIntArray slots;
     private final int received;
@@ -45,12 +46,16 @@ final class ActionMoves {
     /// @param slots the acting host or the shared variables, then the other variables read
     /// @param received the fact of the received packet, or -1
     ActionMoves(
-            StateSpace space, Instance.BoundAction action, ImmutableIntArray slots, int received) {
+            StateSpace space,
+            ModelInvoker invoker,
+            Instance.BoundAction action,
+            ImmutableIntArray slots,
+            int received) {
         this.space = space;
         this.action = action;
         this.slots = slots;
         this.received = received;
-        runner = new StepRunner(space.instance());
+        this.invoker = invoker;
         host = action.type().isOfNoHost() ? -1 : slots.get(0);
     }
 
@@ -162,14 +167,22 @@ final class ActionMoves {
 
     private StepReply evaluate(ImmutableIntArray before, Object input) {
         var self = space.value(before.get(0));
+        return StepReply.of(() -> site(self), () -> invoke(self, input));
+    }
+
+    /// Evaluates the action and its step constraints. An exception from the action is rethrown
+    /// unwrapped, because in an unreachable state it is a counterexample, not a model error.
+    private Outcome<?> invoke(Object self, Object input) {
         var at = space.instance().local(host);
-        return StepReply.of(
-                () -> site(self),
-                () -> {
-                    var outcome = StepRunner.evaluate(action.action(), self, input, at);
-                    Objects.requireNonNull(outcome, "the step returned null");
-                    return runner.applyStepConstraints(action.action(), self, input, at, outcome);
-                });
+        try {
+            var outcome = invoker.invoke(action.action(), self, input, at);
+            return invoker.applyStepConstraints(action.action(), self, input, at, outcome);
+        } catch (MistakeException e) {
+            if (e.mistake().kind() == Mistake.Kind.STEP_THREW && e.getCause() != null) {
+                Throwables.throwIfUnchecked(e.getCause());
+            }
+            throw e;
+        }
     }
 
     private Mistake.Site site(Object self) {

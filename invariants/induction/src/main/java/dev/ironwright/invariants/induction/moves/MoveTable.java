@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
@@ -45,6 +46,7 @@ public final class MoveTable {
 
     private final StateSpace space;
     private final Instance instance;
+    private final ModelInvoker invoker;
     private final WorkLimit work;
     private final Deque<ActionMoves> pending = new ArrayDeque<>();
     private final Map<Label, List<Move>> byLabel = new LinkedHashMap<>();
@@ -55,6 +57,7 @@ public final class MoveTable {
     public MoveTable(StateSpace space, long limit) {
         this.space = space;
         instance = space.instance();
+        invoker = new ModelInvoker(instance);
         work = new WorkLimit(space, limit);
         space.openInitial().forEach(this::scheduleReceipt);
         instance.actions().forEach(this::schedule);
@@ -106,7 +109,8 @@ public final class MoveTable {
     }
 
     private void schedule(Instance.BoundAction action, int received, int... slots) {
-        var moves = new ActionMoves(space, action, ImmutableIntArray.copyOf(slots), received);
+        var moves =
+                new ActionMoves(space, invoker, action, ImmutableIntArray.copyOf(slots), received);
         work.charge(moves.cost());
         pending.add(moves);
     }
@@ -136,7 +140,11 @@ public final class MoveTable {
                         .forEach(host ->
                                 all.add(
                                         new ActionMoves(
-                                                space, action, ImmutableIntArray.of(host), -1)));
+                                                space,
+                                                invoker,
+                                                action,
+                                                ImmutableIntArray.of(host),
+                                                -1)));
             }
         }
         all.forEach(moves -> work.charge(moves.cost()));

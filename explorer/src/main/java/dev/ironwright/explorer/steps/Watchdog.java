@@ -1,0 +1,120 @@
+package dev.ironwright.explorer.steps;
+
+import dev.ironwright.protocols.model.Mistake;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Detects model code that hangs. Each thread records its current call in a [Watch], and the
+/// thread that waits for the result polls those records.
+///
+/// Java cannot stop a thread in an infinite loop, so model code runs on daemon threads, which
+/// are abandoned when they hang.
+public final class Watchdog {
+
+    private static final long POLL_MILLIS = 100;
+
+    private volatile Watch[] watches = {};
+
+    /// Returns the watch of the current thread.
+    @SuppressWarnings("ReferenceEquality")
+    Watch watch() {
+        for (var watch : watches) {
+            if (watch.thread() == Thread.currentThread()) {
+                return watch;
+            }
+        }
+        return newWatch();
+    }
+
+    private synchronized Watch newWatch() {
+        var watch = new Watch();
+        var alive = Stream.of(watches).filter(each -> each.thread().isAlive());
+        watches = Stream.concat(alive, Stream.of(watch)).toArray(Watch[]::new);
+        return watch;
+    }
+
+    /// Runs model code on the current thread, so that [#hangingSite] can report it.
+    public <T> T run(Supplier<Mistake.Site> site, Supplier<T> code) {
+        var watch = watch();
+        watch.enter(new Watch.SiteCall(site));
+        try {
+            return code.get();
+        } finally {
+            watch.leave();
+        }
+    }
+
+    /// Returns the site of a call of [#run] that has exceeded the timeout, if any.
+    public Optional<Mistake.Site> hangingSite(Duration timeout) {
+        return hangingCall(timeout.toNanos()).map(call -> ((Watch.SiteCall) call).site().get());
+    }
+
+    /// Returns a call that has been running for longer than the given time, if any.
+    Optional<Watch.Call> hangingCall(long nanos) {
+        return Stream.of(watches).flatMap(watch -> watch.hanging(nanos).stream()).findFirst();
+    }
+
+    /// Starts a task on a new daemon thread.
+    public static <T> Future<T> start(String threadName, Callable<T> task) {
+        var future = new FutureTask<>(task);
+        Thread.ofPlatform().daemon().name(threadName).start(future);
+        return future;
+    }
+
+    /// Runs a task on a new daemon thread, and returns its result, or empty after the timeout.
+    ///
+    /// @throws ExecutionException if the task throws
+    public static <T> Optional<T> callWithTimeout(
+            String threadName, Duration timeout, Callable<T> task)
+            throws InterruptedException, ExecutionException {
+        var future = new FutureTask<>(task);
+        var thread = Thread.ofPlatform().daemon().name(threadName).start(future);
+        var timer = new StepTimer();
+        BooleanSupplier inTime = () -> !timer.hasExceeded(future, thread, timeout.toNanos());
+        var _ = inTime.getAsBoolean(); // Starts the timer.
+        return await(future, inTime) ? Optional.of(future.get()) : Optional.empty();
+    }
+
+    /// Waits until a task ends, normally or with an exception.
+    ///
+    /// @param keepWaiting called every 100 ms; it may throw to report a hang
+    /// @return false if `keepWaiting` returned false first
+    public static boolean await(Future<?> task, BooleanSupplier keepWaiting)
+            throws InterruptedException {
+        while (true) {
+            try {
+                task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                return true;
+            } catch (ExecutionException _) {
+                return true;
+            } catch (TimeoutException _) {
+                if (!keepWaiting.getAsBoolean()) {
+                    return false;
+                }
+            }
+        }
+    }
+
+    /// Returns the result of a task that has ended, or rethrows its exception.
+    public static <T> T resultOf(Future<T> task) {
+        if (task.state() == Future.State.SUCCESS) {
+            return task.resultNow();
+        }
+        throw switch (task.exceptionNow()) {
+            case RuntimeException cause -> cause;
+            case Error cause -> throw cause;
+            case Throwable cause -> new CompletionException(cause);
+        };
+    }
+}
