@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN and with the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--spark]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--spark] [--caches …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
@@ -12,13 +12,14 @@
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
 # --start       instead: start-up time of the window and of "list", median of ten; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
+# --caches      instead: each claim cache on and off; further arguments go to caches.sh, such as model files
 # --allocation  instead: JMH on the hot loop with the allocation profiler
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start='' spark=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start='' spark='' caches=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -33,9 +34,10 @@ while [ $# -gt 0 ]; do
   --stores) stores=yes ;;
   --spark) spark=yes ;;
   --start) start=yes ;;
+  --caches) caches=yes && shift && break ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,15s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,15s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,16s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,16s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -140,6 +142,18 @@ if [ -n "$spark" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put spark <"$work/report"
+  exit
+fi
+
+if [ -n "$caches" ]; then
+  {
+    REPEAT=$repeat "$here/caches.sh" "$@"
+    echo
+    echo "One worker, no reductions; medians of $repeat alternating runs, excluding JVM start-up. Measured with \`./ironwright bench --caches\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put caches <"$work/report"
   exit
 fi
 

@@ -76,7 +76,7 @@ final class Abstraction {
             }
         }
         readsChannels = ClaimTuples.readsChannels(type);
-        searches = new SearchMemo(tables, type, places);
+        searches = new SearchMemo(tables, type, places, all.settings());
 
         int size = (int) Math.min(MAX_CACHE, Runtime.getRuntime().maxMemory() / 64);
         known = new TupleMap(tables.optimizations().isEager() ? 256 : size);

@@ -48,6 +48,7 @@ final class ClaimGroup implements StateCheck {
     private @Nullable SearchMemo searches;
 
     private volatile boolean bypassed;
+ private final CacheSettings settings;
 
     /// @param places the parts that the state-dependent components range over
     /// @param twice the parts that several components of one tuple range over
@@ -60,7 +61,7 @@ final class ClaimGroup implements StateCheck {
             Optional<ObservedPart> candidates,
             ObservedParts source) {
         this.tables = tables;
-        this.places = places;
+        this.places = places; settings = source.settings();
         this.candidates = candidates.orElse(null);
         all = Stream.concat(places.stream(), candidates.stream()).toList();
         tuples = new GroupTuples(places, this.candidates);
@@ -74,7 +75,7 @@ final class ClaimGroup implements StateCheck {
         this.twice = new boolean[places.size()];
         twice.forEach(place -> this.twice[places.indexOf(place)] = true);
         memory = new GroupCachePolicy(tables, all, tuples, source);
-        pairs = candidates.isEmpty() ? PassingPairs.of(places).orElse(null) : null;
+        pairs = candidates.isEmpty() && settings.uses(ClaimCache.PASSING_PAIRS) ? PassingPairs.of(places).orElse(null) : null;
     }
 
     /// Adds a claim, with one observed part for each state-dependent component.
@@ -82,7 +83,7 @@ final class ClaimGroup implements StateCheck {
         inPairs &= placeOfComponent.size() == 2;
         tuples.assign(evaluator, placeOfComponent);
         if (singleLookup && searches == null) {
-            searches = new SearchMemo(tables, evaluator.type(), places);
+            searches = new SearchMemo(tables, evaluator.type(), places, settings);
         }
     }
 
@@ -276,8 +277,7 @@ final class ClaimGroup implements StateCheck {
             boolean holds = evaluateTuples(place, element, before, state);
             memory.recordEvaluation(
                     singleLookup ? GroupTuples.ALL : place, element, before, state, holds);
-            var next = memory.verdicts();
-            next.put(place, key(next, place, element, before, state), holds);
+            if (settings.uses(ClaimCache.GROUP_RESULTS)) { var next = memory.verdicts(); next.put(place, key(next, place, element, before, state), holds); }
             return holds;
         }
     }
@@ -287,7 +287,7 @@ final class ClaimGroup implements StateCheck {
             return tuples.holds(before, state);
         }
         int about = tuples.elementOf(place, element, before, state);
-        return inPairs && !memory.tracksReads()
+        return inPairs && !memory.tracksReads() && settings.uses(ClaimCache.GROUP_RESULTS)
                 ? holdsWithEach(place, about, before, state)
                 : tuples.holds(place, about, before, state);
     }

@@ -115,7 +115,7 @@ final class ClaimTable {
         var grouped = new ArrayList<Part>();
         for (var part : parts) {
             PacketClaim.of(part.evaluator)
-                    .filter(_ -> tables.optimizations().enabled())
+                    .filter(_ -> places.settings().uses(ClaimCache.PACKET_MASKS))
                     .ifPresentOrElse(overPackets::add, () -> grouped.add(part));
         }
         grouping = new ClaimGrouping(tables, places, grouped);
@@ -328,7 +328,8 @@ final class ClaimTable {
     }
 
     private HostGroups[] byHost(Dependents[][] bySlot) {
-        return IntStream.range(0, tables.hosts())
+        int hosts = places.settings().uses(ClaimCache.HOST_GROUPS) ? tables.hosts() : 0;
+return IntStream.range(0, hosts)
                 .mapToObj(host -> {
                     var groups =
                             Stream.of(bySlot[host])

@@ -55,6 +55,7 @@ public final class Claims implements InternalMonitor {
     private final Tables tables;
     private final ObservedParts places;
     private final StepCache contexts;
+private final boolean cachesSteps;
     private final Map<Integer, RefinementTable> refinements = new TreeMap<>();
     private final RefinementTable[] allRefinements;
     private final ClaimTable[] goals;
@@ -71,7 +72,7 @@ public final class Claims implements InternalMonitor {
 
     Claims(Tables tables, ObservedParts places) {
         this.tables = tables;
-        this.places = places;
+        this.places = places; cachesSteps = places.settings().uses(ClaimCache.STEPS);
         incremental = tables.optimizations().enabled();
         all =
                 tables.instance().model().claims().stream()
@@ -353,7 +354,7 @@ public final class Claims implements InternalMonitor {
 
     @Override
     public int stepContext(int[] state) {
-        return tables.optimizations().enabled() ? contexts.of(state) : NONE;
+        return cachesSteps ? contexts.of(state) : NONE;
     }
 
     @Override

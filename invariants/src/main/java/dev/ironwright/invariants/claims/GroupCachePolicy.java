@@ -73,7 +73,7 @@ final class GroupCachePolicy {
         hits = new HitRate(tables.optimizations(), MIN_HIT_RATIO);
         aboutSteps = places.stream().anyMatch(ChangedPart.class::isInstance);
         unreadable =
-                tables.width() > MAX_STATE_WIDTH
+                !source.settings().uses(ClaimCache.READ_TRACKING) || tables.width() > MAX_STATE_WIDTH
                         || places.stream().mapToInt(GroupCachePolicy::values).sum() < 2;
         boolean readsChannels = places.stream().anyMatch(part -> part.madeOf().isEmpty());
         var slots =
@@ -85,8 +85,8 @@ final class GroupCachePolicy {
                 !readsChannels
                         && slots.length == 2
                         && IntStream.of(slots).allMatch(slot -> slot <= tables.ghostSlot());
-        many = source.many();
-        pair = isPair && many == ObservedParts.MANY ? slots : new int[0];
+        many = source.settings().trackingThreshold();
+        pair = isPair && many == CacheSettings.DEFAULT_TRACKING_THRESHOLD ? slots : new int[0];
         slotsRead = readsChannels ? tables.width() : tables.firstChannelSlot();
         verdicts = byViews();
     }

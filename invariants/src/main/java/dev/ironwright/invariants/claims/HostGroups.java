@@ -84,7 +84,7 @@ final class HostGroups {
                 .collect(Collectors.groupingBy(group -> SlotPairCheck.otherSlot(group, host)))
                 .forEach((other, groups) -> {
                     var pair =
-                            other.isPresent() && groups.size() > 1
+                            other.isPresent() && groups.size() > 1 && places.settings().uses(ClaimCache.SLOT_PAIRS)
                                     ? new SlotPairCheck(host, other.getAsInt(), groups)
                                     : null;
                     groups.forEach(group -> checks.put(group, pair == null ? group : pair));

@@ -33,22 +33,18 @@ public final class ObservedParts {
     private @Nullable InstrumentedClaims readClaims;
     private final AtomicInteger keyVersion = new AtomicInteger();
 
-    static final int MANY = 1 << 10;
-
-    /// The number of cache misses in a group at which read tracking is considered.
-    private final int many;
+    private final CacheSettings settings;
 
     public ObservedParts(Tables tables) {
-        this(tables, tables.optimizations().threshold(MANY, 2));
+        this(tables, CacheSettings.of(tables.optimizations()));
     }
 
-    ObservedParts(Tables tables, int many) {
+    ObservedParts(Tables tables, CacheSettings settings) {
         this.tables = tables;
-        this.many = many;
+        this.settings = settings;
     }
 
-    int many() {
-        return many;
+    CacheSettings settings() { return settings;
     }
 
     /// Signals that a group has changed its cache key functions.

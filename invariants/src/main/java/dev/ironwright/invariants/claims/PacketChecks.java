@@ -44,7 +44,7 @@ final class PacketChecks {
             for (var subject : subjects(claim, places)) {
                 if (claim.set() >= 0) {
                     var set = places.of(claim.components().get(claim.set())).getFirst();
-                    checks.add(new PacketSetCheck(tables, subject.orElse(null), set, claim));
+                    checks.add(new PacketSetCheck(tables, subject.orElse(null), set, claim, places.settings()));
                     readers.computeIfAbsent(set, _ -> new ArrayList<>()).add(checks.getLast());
                 } else if (claim.packets().size() == 1) {
                     bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(claim);

@@ -29,16 +29,17 @@ final class PacketSetCheck extends PacketCheck {
     private final PacketClaim claim;
     private final ObservedPart set;
     private final boolean overPackets;
+private final boolean cachesSearches;
     private final PacketFilters filters;
     private final SearchCache bySearches;
     private final TupleMap bySet;
 
     /// @param set the part that the `Packets` component observes
     PacketSetCheck(
-            Tables tables, @Nullable ObservedPart subject, ObservedPart set, PacketClaim claim) {
+            Tables tables, @Nullable ObservedPart subject, ObservedPart set, PacketClaim claim, CacheSettings settings) {
         super(tables, subject);
         this.set = set;
-        this.claim = claim;
+        this.claim = claim; cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
         overPackets = !claim.packets().isEmpty();
         filters = new PacketFilters(tables, claim.evaluator().type(), claim.setType());
         bySearches = new SearchCache(tables.optimizations());
@@ -87,7 +88,7 @@ final class PacketSetCheck extends PacketCheck {
                 return known;
             }
             // The symmetry check must see the claim with every set.
-            if (claim.evaluator().hasListener()) {
+            if (claim.evaluator().hasListener() || !cachesSearches) {
                 var _ = bySearches.put(row, number, Optional.empty(), HOLDS);
                 return SearchCache.READS_ALL;
             }

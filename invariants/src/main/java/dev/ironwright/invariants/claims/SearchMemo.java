@@ -40,13 +40,13 @@ final class SearchMemo {
     private final ThreadLocal<PacketSet> loaded = ThreadLocal.withInitial(PacketSet::new);
 
     /// @param owner the claim to report if a search hangs
-    SearchMemo(Tables tables, ClaimType owner, List<ObservedPart> parts) {
+    SearchMemo(Tables tables, ClaimType owner, List<ObservedPart> parts, CacheSettings settings) {
         this.tables = tables;
 
         this.parts = parts;
         others = parts.stream().filter(part -> packetsOf(part).isEmpty()).toList();
         boolean fits =
-                tables.optimizations().enabled()
+                settings.uses(ClaimCache.PACKET_SEARCHES)
                         && others.size() == parts.size() - 1
                         && others.size() <= 2;
         set = fits ? Iterables.indexOf(parts, part -> packetsOf(part).isPresent()) : -1;

@@ -65,8 +65,9 @@ class ReadPartsTest {
     /// Goes through the states and asks both of each step that leads on from one where all is right.
     private static Asked assertAgreement(Instance instance) {
         var tables = new Tables(instance);
-        var byParts = new Claims(tables, new ObservedParts(tables, 0));
-        var byViews = new Claims(tables, new ObservedParts(tables, NEVER));
+        var settings = CacheSettings.of(tables.optimizations());
+var byParts = new Claims(tables, new ObservedParts(tables, settings.withTrackingThreshold(0)));
+        var byViews = new Claims(tables, new ObservedParts(tables, settings.withTrackingThreshold(NEVER)));
         var seen = new HashSet<ImmutableIntArray>();
         var waiting = new ArrayDeque<int[]>();
         for (var state : tables.initial()) {

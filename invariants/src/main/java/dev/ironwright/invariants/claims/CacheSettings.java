@@ -1,0 +1,48 @@
+package dev.ironwright.invariants.claims;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+
+import dev.ironwright.explorer.Optimizations;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/// Selects the claim caches of one search. The caches read it when they are created or miss,
+/// never on a hit.
+///
+/// @param trackingThreshold the number of cache misses in a group at which read tracking is
+///   considered
+public record CacheSettings(Set<ClaimCache> enabled, int trackingThreshold) {
+
+    public static final int DEFAULT_TRACKING_THRESHOLD = 1 << 10;
+
+    /// The system property with which benchmarks disable caches: names separated by commas.
+    private static final String DISABLED = "ironwright.internal.disabledClaimCaches";
+
+    public CacheSettings {
+        enabled = Sets.immutableEnumSet(enabled);
+    }
+
+    /// Returns the default settings of a mode.
+    public static CacheSettings of(Optimizations mode) {
+        var enabled =
+                mode.enabled() ? EnumSet.allOf(ClaimCache.class) : EnumSet.noneOf(ClaimCache.class);
+        for (var name : Splitter.on(',').omitEmptyStrings().split(System.getProperty(DISABLED, ""))) {
+            enabled.remove(ClaimCache.valueOf(name));
+        }
+        return new CacheSettings(enabled, mode.threshold(DEFAULT_TRACKING_THRESHOLD, 2));
+    }
+
+    public boolean uses(ClaimCache cache) {
+        return enabled.contains(cache);
+    }
+
+    public CacheSettings without(ClaimCache cache) {
+        return new CacheSettings(Sets.difference(enabled, Set.of(cache)), trackingThreshold);
+    }
+
+    public CacheSettings withTrackingThreshold(int misses) {
+        return new CacheSettings(enabled, misses);
+    }
+}

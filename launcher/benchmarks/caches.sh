@@ -1,0 +1,67 @@
+#!/usr/bin/env bash
+# Times searches with all claim caches and with one disabled, alternately, and prints a Markdown table.
+#     caches.sh [--cache NAME]... [MODEL]...
+# --cache   measures only this constant of ClaimCache
+# MODEL     a model file or sample, with options of "check" in the same argument: 'BTree.java --max-states 100000'.
+#           Every cache is measured on each MODEL. Without one, each cache is measured on a sample that uses it.
+# REPEAT (default: 3) is the number of runs of each kind, and IRONWRIGHT the command to measure.
+set -euo pipefail
+root=$(cd "$(dirname "$0")/../.." && pwd)
+read -ra ironwright <<<"${IRONWRIGHT:-}"
+[ ${#ironwright[@]} -gt 0 ] || ironwright=("$root/ironwright")
+
+# caches|arguments of "check"
+workloads='WORKLOADS'
+
+caches='' models=()
+while [ $# -gt 0 ]; do
+  case $1 in
+  --cache) caches="$caches $2" && shift ;;
+  *) models+=("$1") ;;
+  esac
+  shift
+done
+all=$(cut -d'|' -f1 <<<"$workloads" | tr ' ' '\n' | awk '!seen[$0]++' | paste -sd ' ')
+[ ${#models[@]} = 0 ] || workloads=$(for model in "${models[@]}"; do echo "${caches:-$all}|$model"; done)
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+field() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p" "$work/out"; }
+median() { sort -g "$1" | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }
+
+measure() { # the disabled cache or nothing, arguments
+  # Exit code 78 means that a limit stopped the search.
+  # shellcheck disable=SC2086 # the arguments are words
+  JDK_JAVA_OPTIONS="-Dironwright.internal.disabledClaimCaches=$1" "${ironwright[@]}" check $2 --workers 1 \
+    --symmetry off --por off --format json >"$work/out" 2>"$work/err" </dev/null || [ $? = 78 ] || {
+    cat "$work/out" "$work/err" >&2
+    exit 1
+  }
+  field seconds >>"$work/seconds.$1"
+  distinct=${distinct:-$(field distinctStates)}
+  [ "$distinct" = "$(field distinctStates)" ] || {
+    echo "Without $1, $2 has $(field distinctStates) distinct states instead of $distinct." >&2
+    exit 1
+  }
+}
+
+echo '| cache | search | distinct | with | without | without / with |'
+echo '|---|---|---:|---:|---:|---:|'
+while IFS='|' read -r candidates arguments; do
+  selected=()
+  for cache in $candidates; do
+    case " ${caches:-$cache} " in *" $cache "*) selected+=("$cache") ;; esac
+  done
+  [ ${#selected[@]} -gt 0 ] || continue
+  rm -f "$work"/seconds.*
+  distinct=''
+  for _ in $(seq "${REPEAT:-3}"); do
+    for cache in '' "${selected[@]}"; do measure "$cache" "$arguments"; done
+  done
+  for cache in "${selected[@]}"; do
+    echo "$cache on $arguments: with $(paste -sd ' ' "$work/seconds."), without $(paste -sd ' ' "$work/seconds.$cache")" >&2
+    awk -v on="$(median "$work/seconds.")" -v off="$(median "$work/seconds.$cache")" -v row="| \`$cache\` | \`$arguments\` | $distinct" \
+      'BEGIN {printf "%s | %.2f s | %.2f s | %.2f × |\n", row, on, off, off / on}'
+  done
+done <<<"$workloads"
