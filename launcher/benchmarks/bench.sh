@@ -91,7 +91,7 @@ if [ -n "$tuples" ]; then
     for model in 'two-phase-commit resourceManagers=7' paxos 'lock-ring hosts=3 epochs=5'; do
       # shellcheck disable=SC2086
       "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
-        dev.ironwright.invariants.claims.Incremental $model
+        dev.ironwright.invariants.claims.IncrementalBenchmark $model
     done
     echo
     echo "State invariants, one worker; medians of 3 runs. Measured with \`./ironwright bench --tuples\`"

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuple.Asked;
 import dev.ironwright.invariants.FixedTuple.Part;
+import dev.ironwright.invariants.claims.Abstractions;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedParts;
@@ -24,7 +25,7 @@ public final class FixedTuples {
 
     public FixedTuples(Tables tables) {
         this.tables = tables;
-        places = new ObservedParts(tables);
+        places = new Abstractions(tables).parts();
     }
 
     /// Returns one tuple for each combination of hosts, values and packets that were ever sent.

@@ -88,7 +88,7 @@ class HistoriesTest {
             var claim = new Claimed(history, specification(service), executions);
             var expected = new Definition(claim.specification, executions).allows(events);
             yes += expected ? 1 : 0;
-            assertEquals(expected, histories.explain(claim), () -> events.toString());
+            assertEquals(expected, histories.isLinearizable(claim), () -> events.toString());
             assertEquals(expected, claim.holds(), () -> events.toString());
             assertEquals(history, rebuilt(history), () -> events.toString());
             if (!expected) {

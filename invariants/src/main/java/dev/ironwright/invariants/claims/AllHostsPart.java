@@ -5,7 +5,6 @@ import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.Part;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,20 +24,20 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
         int folded = 0;
         for (int i = 0; i < hosts.size(); i++) {
             int host = hosts.get(i);
-            int known = folds.get(folded, state[host]);
-            folded = known == PairMap.ABSENT ? computeFold(folded, state[host]) : known;
+            int cached = folds.get(folded, state[host]);
+            folded = cached == PairMap.ABSENT ? computeFold(folded, state[host]) : cached;
         }
         return folded;
     }
 
     private int computeFold(int folded, int state) {
         synchronized (tables) {
-            int known = folds.get(folded, state);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = folds.get(folded, state);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
-            var sofar = views.get(folded);
-            views.add(IntStream.concat(IntStream.of(sofar), IntStream.of(state)).toArray());
+            var prefix = views.get(folded);
+            views.add(IntStream.concat(IntStream.of(prefix), IntStream.of(state)).toArray());
             folds.put(folded, state, views.size() - 1);
             return views.size() - 1;
         }
@@ -53,16 +52,16 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
     public List<?> values(int view) {
         var states = statesOf(view);
         return IntStream.range(0, states.length)
-                .mapToObj(i -> ObservedPart.Host.at(tables, hosts.get(i), states[i]))
+                .mapToObj(i -> ObservedPart.Host.located(tables, hosts.get(i), states[i]))
                 .toList();
     }
 
     @Override
-    public Object valueIn(int[] before, int[] state, SlotValues slots) {
+    public Object valueIn(int[] before, int[] state, SlotValues decoder) {
         var all = new Object[hosts.size()];
         for (int i = 0; i < all.length; i++) {
             int host = hosts.get(i);
-            all[i] = new At<>(tables.hostId(host), slots.value(host, state[host]));
+            all[i] = new At<>(tables.hostId(host), decoder.value(host, state[host]));
         }
         return List.of(all);
     }
@@ -90,8 +89,8 @@ record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[
     }
 
     @Override
-    public List<Part> madeOf() {
-        return hosts.stream().map(host -> new Part(host, false)).toList();
+    public List<SlotRef> slots() {
+        return hosts.stream().map(host -> new SlotRef(host, false)).toList();
     }
 
     /// Compares by identity, because instances are unique and contain mutable caches.

@@ -8,53 +8,53 @@ import java.util.Arrays;
 /// causes the check to be repeated.
 final class BitMatrix {
 
-    private static final long[] NONE = {};
+    private static final long[] EMPTY_ROW = {};
 
-    private final int most;
+    private final int maxWords;
 
     /// Indexed by the first id, with one bit for each second id.
     private long[][] rows = new long[16][];
 
     private int words = rows.length;
 
-    /// @param most the capacity in 64-bit words; pairs that do not fit are not stored
-    BitMatrix(int most) {
-        this.most = most;
+    /// @param maxWords the capacity in 64-bit words; pairs that do not fit are not stored
+    BitMatrix(int maxWords) {
+        this.maxWords = maxWords;
     }
 
     boolean has(int row, int bit) {
         int word = bit >>> 6;
-        var all = rows;
-        var words = row < all.length ? all[row] : null;
+        var currentRows = rows;
+        var words = row < currentRows.length ? currentRows[row] : null;
         return words != null && word < words.length && (words[word] >>> bit & 1) != 0;
     }
 
     /// Returns the bits of a row, without trailing zeros. The array must not be modified.
     long[] row(int row) {
-        var all = rows;
-        var words = row < all.length ? all[row] : null;
-        return words == null ? NONE : words;
+        var currentRows = rows;
+        var words = row < currentRows.length ? currentRows[row] : null;
+        return words == null ? EMPTY_ROW : words;
     }
 
     void add(int row, int bit) {
         int word = bit >>> 6;
-        var all = rows;
-        var known = row < all.length ? all[row] : null;
-        if (known == null || word >= known.length) {
-            int had = known == null ? 0 : known.length;
-            int length = Math.max(word + 1, had + had / 2);
-            int more = length - had + (row < all.length ? 0 : row);
-            if (words + more > most) {
+        var currentRows = rows;
+        var rowWords = row < currentRows.length ? currentRows[row] : null;
+        if (rowWords == null || word >= rowWords.length) {
+            int oldLength = rowWords == null ? 0 : rowWords.length;
+            int length = Math.max(word + 1, oldLength + oldLength / 2);
+            int addedWords = length - oldLength + (row < currentRows.length ? 0 : row);
+            if (words + addedWords > maxWords) {
                 return;
             }
-            words += more;
-            known = known == null ? new long[length] : Arrays.copyOf(known, length);
-            if (row >= all.length) {
-                all = Arrays.copyOf(all, Math.max(2 * all.length, row + 1));
-                rows = all;
+            words += addedWords;
+            rowWords = rowWords == null ? new long[length] : Arrays.copyOf(rowWords, length);
+            if (row >= currentRows.length) {
+                currentRows = Arrays.copyOf(currentRows, Math.max(2 * currentRows.length, row + 1));
+                rows = currentRows;
             }
-            all[row] = known;
+            currentRows[row] = rowWords;
         }
-        known[word] |= 1L << bit;
+        rowWords[word] |= 1L << bit;
     }
 }

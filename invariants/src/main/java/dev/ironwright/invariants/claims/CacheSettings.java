@@ -13,7 +13,9 @@ import java.util.Set;
 ///
 /// @param trackingThreshold the number of cache misses in a group at which read tracking is
 ///   considered
-public record CacheSettings(Set<ClaimCache> enabled, int trackingThreshold) {
+/// @param auditsEveryResult whether [CacheAudit] examines every result instead of a sample
+public record CacheSettings(
+        Set<ClaimCache> enabled, int trackingThreshold, boolean auditsEveryResult) {
 
     public static final int DEFAULT_TRACKING_THRESHOLD = 1 << 10;
 
@@ -28,10 +30,11 @@ public record CacheSettings(Set<ClaimCache> enabled, int trackingThreshold) {
     public static CacheSettings of(Optimizations mode) {
         var enabled =
                 mode.enabled() ? EnumSet.allOf(ClaimCache.class) : EnumSet.noneOf(ClaimCache.class);
-        for (var name : Splitter.on(',').omitEmptyStrings().split(System.getProperty(DISABLED, ""))) {
+        for (var name :
+                Splitter.on(',').omitEmptyStrings().split(System.getProperty(DISABLED, ""))) {
             enabled.remove(ClaimCache.valueOf(name));
         }
-        return new CacheSettings(enabled, mode.threshold(DEFAULT_TRACKING_THRESHOLD, 2));
+        return new CacheSettings(enabled, mode.threshold(DEFAULT_TRACKING_THRESHOLD, 2), false);
     }
 
     public boolean uses(ClaimCache cache) {
@@ -39,10 +42,15 @@ public record CacheSettings(Set<ClaimCache> enabled, int trackingThreshold) {
     }
 
     public CacheSettings without(ClaimCache cache) {
-        return new CacheSettings(Sets.difference(enabled, Set.of(cache)), trackingThreshold);
+        return new CacheSettings(
+                Sets.difference(enabled, Set.of(cache)), trackingThreshold, auditsEveryResult);
     }
 
     public CacheSettings withTrackingThreshold(int misses) {
-        return new CacheSettings(enabled, misses);
+        return new CacheSettings(enabled, misses, auditsEveryResult);
+    }
+
+    public CacheSettings auditingEveryResult() {
+        return new CacheSettings(enabled, trackingThreshold, true);
     }
 }

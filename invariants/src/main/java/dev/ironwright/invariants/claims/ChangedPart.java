@@ -5,7 +5,6 @@ import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.Part;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +20,15 @@ record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
 
     @Override
     public int view(int[] before, int[] state) {
-        int known = pairs.get(before[slot], state[slot]);
-        return known == PairMap.ABSENT ? computeView(before[slot], state[slot]) : known;
+        int cached = pairs.get(before[slot], state[slot]);
+        return cached == PairMap.ABSENT ? computeView(before[slot], state[slot]) : cached;
     }
 
     private int computeView(int before, int after) {
         synchronized (tables) {
-            int known = pairs.get(before, after);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = pairs.get(before, after);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
             views.add(new int[] {before, after});
             pairs.put(before, after, views.size() - 1);
@@ -44,8 +43,9 @@ record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
     }
 
     @Override
-    public Object valueIn(int[] before, int[] state, SlotValues slots) {
-        return new Change<>(id(), slots.value(slot, before[slot]), slots.value(slot, state[slot]));
+    public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+        return new Change<>(
+                id(), decoder.value(slot, before[slot]), decoder.value(slot, state[slot]));
     }
 
     private int[] pairOf(int element) {
@@ -62,13 +62,13 @@ record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
     }
 
     @Override
-    public boolean reads(int changed) {
-        return changed == slot;
+    public boolean reads(int changedSlot) {
+        return changedSlot == slot;
     }
 
     @Override
-    public List<Part> madeOf() {
-        return List.of(new Part(slot, true), new Part(slot, false));
+    public List<SlotRef> slots() {
+        return List.of(new SlotRef(slot, true), new SlotRef(slot, false));
     }
 
     /// Compares by identity, because instances are unique and contain mutable caches.

@@ -10,33 +10,35 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Computes and caches the packets that were added between two states of a channel.
 final class ChannelDifferences {
 
-    private final PairMap pairs = new PairMap();
-    private final CopyOnWriteArrayList<ImmutableIntArray> all = new CopyOnWriteArrayList<>();
+    private final PairMap indexByPair = new PairMap();
+    private final CopyOnWriteArrayList<ImmutableIntArray> differences =
+            new CopyOnWriteArrayList<>();
 
     /// Returns the ids of the packets that are in `later` but not in `earlier`.
     ImmutableIntArray between(int earlier, int later, InboxReader reader) {
-        int known = pairs.get(earlier, later);
-        return known == PairMap.ABSENT ? compute(earlier, later, reader) : all.get(known);
+        int index = indexByPair.get(earlier, later);
+        return index == PairMap.ABSENT ? compute(earlier, later, reader) : differences.get(index);
     }
 
     private ImmutableIntArray compute(int earlier, int later, InboxReader reader) {
         // Read before locking this object: the reader locks the tables, which could deadlock.
-        var old = reader.messagesOfView(earlier);
-        var fresh =
+        var earlierMessages = reader.messagesOfView(earlier);
+        var added =
                 ImmutableIntArray.copyOf(
-                        reader.messagesOfView(later).stream().filter(m -> !old.contains(m)));
-        remember(earlier, later, fresh);
-        return fresh;
+                        reader.messagesOfView(later).stream()
+                                .filter(m -> !earlierMessages.contains(m)));
+        store(earlier, later, added);
+        return added;
     }
 
-    private synchronized void remember(int earlier, int later, ImmutableIntArray fresh) {
-        if (pairs.get(earlier, later) == PairMap.ABSENT) {
-            int known = all.indexOf(fresh);
-            if (known < 0) {
-                known = all.size();
-                all.add(fresh);
+    private synchronized void store(int earlier, int later, ImmutableIntArray added) {
+        if (indexByPair.get(earlier, later) == PairMap.ABSENT) {
+            int index = differences.indexOf(added);
+            if (index < 0) {
+                index = differences.size();
+                differences.add(added);
             }
-            pairs.put(earlier, later, known);
+            indexByPair.put(earlier, later, index);
         }
     }
 }

@@ -25,5 +25,8 @@ public enum ClaimCache {
     PACKET_SEARCHES,
 
     /// `StepCache`: the transitions that satisfy all step invariants and refinements.
-    STEPS
+    STEPS,
+
+    /// `CachedAbstraction` and `RefinementTable`: abstract states, and the steps between them.
+    REFINEMENTS
 }

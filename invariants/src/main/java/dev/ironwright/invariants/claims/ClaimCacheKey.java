@@ -14,19 +14,19 @@ sealed interface ClaimCacheKey {
     int of(int[] before, int[] state);
 
     /// Returns true if the change to this slot is guaranteed to leave the key unchanged.
-    boolean keeps(int slot, int[] before, int[] state);
+    boolean ignoresChange(int slot, int[] before, int[] state);
 
     /// A cache key that depends on the entire value.
-    record Everything(ObservedPart place) implements ClaimCacheKey {
+    record ByValue(ObservedPart part) implements ClaimCacheKey {
 
         @Override
         public int of(int[] before, int[] state) {
-            return place.view(before, state);
+            return part.view(before, state);
         }
 
         @Override
-        public boolean keeps(int slot, int[] before, int[] state) {
-            return place.keeps(slot, before, state);
+        public boolean ignoresChange(int slot, int[] before, int[] state) {
+            return part.ignoresChange(slot, before, state);
         }
     }
 
@@ -34,72 +34,75 @@ sealed interface ClaimCacheKey {
     ///
     /// @param compared whether claims also compare the values before and after a step for
     ///   equality
-    record OfParts(
-            List<ObservedPart.Part> parts,
-            List<SlotProjection> values,
+    record ByFields(
+            List<ObservedPart.SlotRef> slots,
+            List<SlotProjection> projections,
             boolean compared,
             PairMap folds,
             Tables tables)
             implements ClaimCacheKey {
 
-        OfParts(
-                List<ObservedPart.Part> parts,
-                List<SlotProjection> values,
+        ByFields(
+                List<ObservedPart.SlotRef> slots,
+                List<SlotProjection> projections,
                 boolean compared,
                 Tables tables) {
-            this(List.copyOf(parts), List.copyOf(values), compared, new PairMap(), tables);
+            this(List.copyOf(slots), List.copyOf(projections), compared, new PairMap(), tables);
         }
 
         /// Returns true if the key accounts for all of these reads.
-        boolean covers(List<ReadSet> read, boolean comparedNow) {
+        boolean covers(List<ReadSet> read, boolean needsComparison) {
             for (int i = 0; i < read.size(); i++) {
-                if (!values.get(i).read().covers(read.get(i))) {
+                if (!projections.get(i).read().covers(read.get(i))) {
                     return false;
                 }
             }
-            return compared || !comparedNow;
+            return compared || !needsComparison;
         }
 
         @Override
         public int of(int[] before, int[] state) {
-            int folded = seen(0, before, state);
-            for (int i = 1; i < values.size(); i++) {
-                folded = fold(folded, seen(i, before, state));
+            int folded = projectedId(0, before, state);
+            for (int i = 1; i < projections.size(); i++) {
+                folded = fold(folded, projectedId(i, before, state));
             }
-            return compared ? 2 * folded + (changes(before, state) ? 1 : 0) : folded;
+            return compared ? 2 * folded + (valueChanges(before, state) ? 1 : 0) : folded;
         }
 
-        private int seen(int i, int[] before, int[] state) {
-            var part = parts.get(i);
-            return values.get(i).of((part.before() ? before : state)[part.slot()]);
+        private int projectedId(int i, int[] before, int[] state) {
+            var part = slots.get(i);
+            return projections.get(i).of((part.before() ? before : state)[part.slot()]);
         }
 
-        private boolean changes(int[] before, int[] state) {
-            int slot = parts.getFirst().slot();
-            return !values.getFirst().equal(before[slot], state[slot]);
+        private boolean valueChanges(int[] before, int[] state) {
+            int slot = slots.getFirst().slot();
+            return !projections.getFirst().haveEqualValues(before[slot], state[slot]);
         }
 
-        private int fold(int folded, int seen) {
-            int known = folds.get(folded, seen);
-            return known == PairMap.ABSENT ? computeFold(folded, seen) : known;
+        private int fold(int folded, int next) {
+            int cached = folds.get(folded, next);
+            return cached == PairMap.ABSENT ? computeFold(folded, next) : cached;
         }
 
-        private int computeFold(int folded, int seen) {
+        private int computeFold(int folded, int next) {
             synchronized (tables) {
-                int known = folds.get(folded, seen);
-                if (known == PairMap.ABSENT) {
-                    known = folds.size();
-                    folds.put(folded, seen, known);
+                int cached = folds.get(folded, next);
+                if (cached == PairMap.ABSENT) {
+                    cached = folds.size();
+                    folds.put(folded, next, cached);
                 }
-                return known;
+                return cached;
             }
         }
 
         @Override
-        public boolean keeps(int slot, int[] before, int[] state) {
-            for (int i = 0; i < parts.size(); i++) {
-                if (parts.get(i).slot() == slot
-                        && (compared || !values.get(i).alike(before[slot], state[slot]))) {
+        public boolean ignoresChange(int slot, int[] before, int[] state) {
+            for (int i = 0; i < slots.size(); i++) {
+                if (slots.get(i).slot() == slot
+                        && (compared
+                                || !projections
+                                        .get(i)
+                                        .haveSameProjection(before[slot], state[slot]))) {
                     return false;
                 }
             }

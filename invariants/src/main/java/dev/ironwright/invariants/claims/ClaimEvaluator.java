@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -49,7 +50,8 @@ public final class ClaimEvaluator {
     /// The values of each component; state-dependent components have none.
     private final Object[][] constants;
 
-    private final LongAdder evaluated = new LongAdder();
+    private final EvaluationLog log = new EvaluationLog();
+    private final LongAdder evaluationCount = new LongAdder();
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile @Nullable Consumer<Evaluation> onEvaluation;
     private volatile @Nullable Long deadline;
@@ -57,7 +59,7 @@ public final class ClaimEvaluator {
     /// One evaluation of a claim: the record, its witness candidates and the result.
     record Evaluation(Claim claim, List<?> candidates, boolean fails) {}
 
-    private final Linearizability histories = new Linearizability();
+    private final Linearizability linearizability = new Linearizability();
 
     /// The number of evaluations in which each named premise was true.
     private volatile Map<String, LongAdder> premises = Map.of();
@@ -140,7 +142,7 @@ public final class ClaimEvaluator {
     }
 
     long evaluations() {
-        return evaluated.sum();
+        return evaluationCount.sum();
     }
 
     /// Returns the first tuple that violates the claim or, for a goal, satisfies it.
@@ -161,12 +163,17 @@ public final class ClaimEvaluator {
         var watch = tables.invoker().watch();
         int count = 0;
         try {
-            for (boolean more = first(ranges, tuple); more; more = next(ranges, indexes, tuple)) {
+            for (boolean more = firstTuple(ranges, tuple);
+                    more;
+                    more = nextTuple(ranges, indexes, tuple)) {
                 checkDeadline();
                 watch.enter(type.record(), method);
                 var claim = construct(tuple);
                 count++;
-                boolean fails = answerOrReport(claim, candidates);
+                boolean fails = failsOrThrowsModelError(claim, candidates);
+                if (CacheAudit.ENABLED) {
+                    log.add(tuple, again -> fails(again, candidates) == fails);
+                }
                 var listener = onEvaluation;
                 if (listener != null) {
                     listener.accept(new Evaluation(claim, candidates, fails));
@@ -179,12 +186,12 @@ public final class ClaimEvaluator {
             return null;
         } finally {
             watch.leave();
-            evaluated.add(count);
+            evaluationCount.add(count);
         }
     }
 
     /// Fills in the first tuple. Returns false if there is none.
-    private static boolean first(Object[][] ranges, Object[] tuple) {
+    private static boolean firstTuple(Object[][] ranges, Object[] tuple) {
         for (int i = 0; i < ranges.length; i++) {
             if (ranges[i].length == 0) {
                 return false;
@@ -195,7 +202,7 @@ public final class ClaimEvaluator {
     }
 
     /// Advances to the next tuple in lexicographic order. Returns false after the last.
-    private static boolean next(Object[][] ranges, int[] indexes, Object[] tuple) {
+    private static boolean nextTuple(Object[][] ranges, int[] indexes, Object[] tuple) {
         for (int i = ranges.length - 1; i >= 0; i--) {
             if (ranges[i].length > 1) {
                 indexes[i] = indexes[i] + 1 == ranges[i].length ? 0 : indexes[i] + 1;
@@ -216,9 +223,11 @@ public final class ClaimEvaluator {
     void failures(Object[][] ranges, List<?> candidates, Consumer<FalseTuple> into) {
         var indexes = new int[ranges.length];
         var tuple = new Object[ranges.length];
-        for (boolean more = first(ranges, tuple); more; more = next(ranges, indexes, tuple)) {
+        for (boolean more = firstTuple(ranges, tuple);
+                more;
+                more = nextTuple(ranges, indexes, tuple)) {
             var claim = instantiate(tuple);
-            evaluated.increment();
+            evaluationCount.increment();
             if (fails(claim, candidates)) {
                 into.accept(new FalseTuple(claim, candidates));
             }
@@ -247,9 +256,9 @@ public final class ClaimEvaluator {
         return counts;
     }
 
-    private LongAdder premise(String name) {
-        var known = premises.get(name);
-        return known != null ? known : newPremise(name);
+    private LongAdder premiseCounter(String name) {
+        var counter = premises.get(name);
+        return counter != null ? counter : newPremise(name);
     }
 
     private synchronized LongAdder newPremise(String name) {
@@ -262,11 +271,42 @@ public final class ClaimEvaluator {
     /// Instantiates a claim that has exactly one tuple.
     ///
     /// @param values the value of each state-dependent component
-    Claim only(List<List<?>> values) {
+    Claim instantiateOnlyTuple(List<List<?>> values) {
+        return instantiate(onlyTuple(values));
+    }
+
+    /// Logs an evaluation of a claim that has exactly one tuple, for [#requireReproducible].
+    ///
+    /// @param hasSameResult repeats the evaluation, and compares the result with the first one
+    void logEvaluation(List<List<?>> values, Predicate<Claim> hasSameResult) {
+        log.add(onlyTuple(values), hasSameResult);
+    }
+
+    /// Repeats the evaluations so far, which are logged only if assertions are enabled.
+    ///
+    /// @throws MistakeException if a result differs, or there were too many to log
+    void requireReproducible() {
+        if (!log.isReproducible(this::instantiate)) {
+            throw nondeterminismError();
+        }
+    }
+
+    /// Returns the model error for a claim that has given different results for one tuple.
+    MistakeException nondeterminismError() {
+        return new Mistake(
+                        Mistake.Kind.UNSTABLE,
+                        Mistake.Site.of(type.record()),
+                        "a claim returned different results for the same values: " + type.name(),
+                        "Make the claim deterministic: do not use clocks, randomness"
+                                + " or static variables, and do not modify the state.")
+                .asException();
+    }
+
+    private Object[] onlyTuple(List<List<?>> values) {
         var ranges = ranges(values);
         var tuple = new Object[ranges.length];
         Arrays.setAll(tuple, i -> ranges[i][0]);
-        return instantiate(tuple);
+        return tuple;
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
@@ -276,7 +316,7 @@ public final class ClaimEvaluator {
                         type.record(),
                         method,
                         code,
-                        thrown -> threw(claim.toString(), method, thrown));
+                        thrown -> exceptionAsModelError(claim.toString(), method, thrown));
     }
 
     /// Instantiates the claim's record from one value per component.
@@ -301,7 +341,7 @@ public final class ClaimEvaluator {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             throw new MistakeException(
-                    threw(type.name() + Arrays.asList(tuple), type.name(), e), e);
+                    exceptionAsModelError(type.name() + Arrays.asList(tuple), type.name(), e), e);
         }
     }
 
@@ -309,26 +349,26 @@ public final class ClaimEvaluator {
         var watch = tables.invoker().watch();
         watch.enter(type.record(), method);
         try {
-            return answerOrReport(claim, candidates);
+            return failsOrThrowsModelError(claim, candidates);
         } finally {
             watch.leave();
         }
     }
 
-    private boolean answerOrReport(Claim claim, List<?> candidates) {
+    private boolean failsOrThrowsModelError(Claim claim, List<?> candidates) {
         try {
-            return answer(claim, candidates);
+            return callPredicate(claim, candidates);
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(threw(claim.toString(), method, e), e);
+            throw new MistakeException(exceptionAsModelError(claim.toString(), method, e), e);
         }
     }
 
-    private boolean answer(Claim claim, List<?> candidates) {
+    private boolean callPredicate(Claim claim, List<?> candidates) {
         return switch (claim) {
-            case InParts c -> !allHold(c.parts());
-            case Linearizable c -> !histories.explain(c);
+            case InParts c -> !allPartsHold(c.parts());
+            case Linearizable c -> !linearizability.isLinearizable(c);
             case Invariant c -> !c.holds();
             case StepInvariant c -> !c.holds();
             case Constraint c -> !c.holds();
@@ -348,11 +388,11 @@ public final class ClaimEvaluator {
     }
 
     /// Equivalent to [Conjunction#holds], but also counts the true premises.
-    private boolean allHold(List<Part> parts) {
+    private boolean allPartsHold(List<Part> parts) {
         for (var part : parts) {
             boolean applies = part.applies();
             if (part.premise().isPresent()) {
-                premise(part.name()).add(applies ? 1 : 0);
+                premiseCounter(part.name()).add(applies ? 1 : 0);
             }
             if (applies && !part.conclusion().getAsBoolean()) {
                 return false;
@@ -383,7 +423,7 @@ public final class ClaimEvaluator {
                 || candidates.contains(witness);
     }
 
-    private Mistake threw(String claim, String method, Throwable thrown) {
+    private Mistake exceptionAsModelError(String claim, String method, Throwable thrown) {
         int line = 0;
         for (var frame : thrown.getStackTrace()) {
             if (frame.getClassName().equals(type.record().getName())) {

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 final class ClaimGroup implements StateCheck {
 
     private final Tables tables;
-    private final List<ObservedPart> places;
+    private final List<ObservedPart> parts;
     private final @Nullable ObservedPart candidates;
 
     /// The observed parts, followed by the source of witness candidates, if any.
-    private final List<ObservedPart> all;
+    private final List<ObservedPart> partsAndCandidates;
 
     private final GroupTuples tuples;
-    private final boolean[] twice;
+    private final boolean[] repeatedParts;
 
     /// Whether one lookup covers all tuples: there are at most two parts, each single-valued.
     private final boolean singleLookup;
@@ -39,97 +39,105 @@ final class ClaimGroup implements StateCheck {
     private final List<PairMap> pairResults;
 
     /// Whether every tuple has exactly two state-dependent components.
-    private boolean inPairs;
+    private boolean hasOnlyPairs;
 
-    private final GroupCachePolicy memory;
-    private final @Nullable PassingPairs pairs;
+    private final GroupCachePolicy cachePolicy;
+    private final @Nullable PassingPairs passingPairs;
 
     /// Evaluates a group with a single lookup once its cache has proved useless.
-    private @Nullable SearchMemo searches;
+    private @Nullable SearchMemo searchMemo;
 
     private volatile boolean bypassed;
- private final CacheSettings settings;
+    private final CacheSettings settings;
 
-    /// @param places the parts that the state-dependent components range over
-    /// @param twice the parts that several components of one tuple range over
+    /// @param parts the parts that the state-dependent components range over
+    /// @param repeatedParts the parts that several components of one tuple range over
     /// @param candidates the source of witness candidates, if the claim is existential
-    /// @param source the registry that created the parts
+
     ClaimGroup(
             Tables tables,
-            List<ObservedPart> places,
-            Set<ObservedPart> twice,
+            List<ObservedPart> parts,
+            Set<ObservedPart> repeatedParts,
             Optional<ObservedPart> candidates,
-            ObservedParts source) {
+            CacheContext context) {
         this.tables = tables;
-        this.places = places; settings = source.settings();
+        this.parts = parts;
+        settings = context.settings();
         this.candidates = candidates.orElse(null);
-        all = Stream.concat(places.stream(), candidates.stream()).toList();
-        tuples = new GroupTuples(places, this.candidates);
+        partsAndCandidates = Stream.concat(parts.stream(), candidates.stream()).toList();
+        tuples = new GroupTuples(tables, parts, this.candidates);
         singleLookup =
-                places.isEmpty()
-                        || all.size() == places.size()
-                                && places.size() <= 2
-                                && places.stream().noneMatch(ObservedPart::many);
-        inPairs = candidates.isEmpty() && !singleLookup;
-        pairResults = places.stream().map(_ -> new PairMap()).toList();
-        this.twice = new boolean[places.size()];
-        twice.forEach(place -> this.twice[places.indexOf(place)] = true);
-        memory = new GroupCachePolicy(tables, all, tuples, source);
-        pairs = candidates.isEmpty() && settings.uses(ClaimCache.PASSING_PAIRS) ? PassingPairs.of(places).orElse(null) : null;
+                parts.isEmpty()
+                        || partsAndCandidates.size() == parts.size()
+                                && parts.size() <= 2
+                                && parts.stream().noneMatch(ObservedPart::isMultiValued);
+        hasOnlyPairs = candidates.isEmpty() && !singleLookup;
+        pairResults = parts.stream().map(_ -> new PairMap()).toList();
+        this.repeatedParts = new boolean[parts.size()];
+        repeatedParts.forEach(partIndex -> this.repeatedParts[parts.indexOf(partIndex)] = true);
+        cachePolicy = new GroupCachePolicy(tables, partsAndCandidates, tuples, context);
+        passingPairs =
+                candidates.isEmpty() && settings.uses(ClaimCache.PASSING_PAIRS)
+                        ? PassingPairs.of(parts).orElse(null)
+                        : null;
     }
 
     /// Adds a claim, with one observed part for each state-dependent component.
-    void assign(ClaimEvaluator evaluator, List<ObservedPart> placeOfComponent) {
-        inPairs &= placeOfComponent.size() == 2;
-        tuples.assign(evaluator, placeOfComponent);
-        if (singleLookup && searches == null) {
-            searches = new SearchMemo(tables, evaluator.type(), places, settings);
+    void assign(ClaimEvaluator evaluator, List<ObservedPart> partOfComponent) {
+        assert Thread.holdsLock(tables);
+        assert cachePolicy.cache().size() == 0 : "the cached results would not cover the new claim";
+        hasOnlyPairs &= partOfComponent.size() == 2;
+        tuples.assign(evaluator, partOfComponent);
+        if (singleLookup && searchMemo == null) {
+            searchMemo = new SearchMemo(tables, evaluator.type(), parts, settings);
         }
     }
 
     /// Returns the parts that the result depends on.
     List<ObservedPart> observedParts() {
-        return all;
+        return partsAndCandidates;
     }
 
     /// Returns the cache key function of each part.
     List<ClaimCacheKey> keys() {
-        return memory.verdicts().keys();
+        return cachePolicy.cache().keys();
     }
 
     /// Returns true if the change to this slot may affect the claims. The result depends only
     /// on the slot's old and new values.
     boolean isAffectedBy(int slot, int[] before, int[] state) {
-        return !memory.verdicts().keep(slot, before, state);
+        return !cachePolicy.cache().ignoresChange(slot, before, state);
     }
 
     /// Returns true if all tuples hold in `state`, given that they held in `before`.
-    boolean holds(int[] before, int[] state) {
-        return memory.verdicts().keyedByReads()
-                ? allHold(before, state)
-                : stillHolds(before, state);
+    boolean holdsIfHeldBefore(int[] before, int[] state) {
+        return cachePolicy.cache().keyedByReads()
+                ? holdsFromScratch(before, state)
+                : holdsIfCheckedBefore(before, state);
     }
 
     /// Requires that this group has checked `before`, so that its reads there are recorded.
     @Override
-    public boolean stillHolds(int[] before, int[] state) {
-        if (pairs != null && pairs.has(before, state)) {
-            memory.countLookup();
+    public boolean holdsIfCheckedBefore(int[] before, int[] state) {
+        if (passingPairs != null && passingPairs.has(before, state)) {
+            cachePolicy.countLookup();
             return true;
         }
         boolean holds =
                 singleLookup
-                        ? allHold(before, state)
-                        : newTuplesHold(memory.verdicts(), before, state);
-        if (holds && pairs != null && (pairs.has(before, before) || hasNoTuple(before))) {
-            pairs.add(before, state);
+                        ? holdsFromScratch(before, state)
+                        : newTuplesHold(cachePolicy.cache(), before, state);
+        if (holds
+                && passingPairs != null
+                && (passingPairs.has(before, before) || hasNoTuple(before))) {
+            passingPairs.add(before, state);
         }
         return holds;
     }
 
     private boolean hasNoTuple(int[] state) {
-        for (var place : places) {
-            if (place.many() && place.empty(place.view(state, state))) {
+        for (var partIndex : parts) {
+            if (partIndex.isMultiValued() && partIndex.isEmpty(partIndex.view(state, state))) {
                 return true;
             }
         }
@@ -139,29 +147,31 @@ final class ClaimGroup implements StateCheck {
     /// Returns true if the result depends only on this host's state.
     boolean dependsOnlyOn(int host) {
         return singleLookup
-                && places.size() == 1
-                && places.getFirst().madeOf().stream().anyMatch(part -> part.slot() == host)
-                && places.getFirst().madeOf().stream().allMatch(part -> part.slot() == host);
+                && parts.size() == 1
+                && parts.getFirst().slots().stream().anyMatch(part -> part.slot() == host)
+                && parts.getFirst().slots().stream().allMatch(part -> part.slot() == host);
     }
 
     /// Checks the tuples that contain a value that is in `state` but not in `before`.
-    private boolean newTuplesHold(GroupResultCache known, int[] before, int[] state) {
-        int last = places.size();
+    private boolean newTuplesHold(GroupResultCache cache, int[] before, int[] state) {
+        int candidatesIndex = parts.size();
         if (candidates != null
-                && known.seen(last, before, before) != known.seen(last, before, state)) {
-            return allHold(before, state);
+                && cache.keyOf(candidatesIndex, before, before)
+                        != cache.keyOf(candidatesIndex, before, state)) {
+            return holdsFromScratch(before, state);
         }
-        for (int place = 0; place < places.size(); place++) {
-            var at = places.get(place);
-            if (at.many()) {
-                var fresh = at.newElements(at.view(before, before), at.view(before, state));
-                for (int i = 0; i < fresh.length(); i++) {
-                    if (!holds(place, fresh.get(i), before, state, true)) {
+        for (int partIndex = 0; partIndex < parts.size(); partIndex++) {
+            var part = parts.get(partIndex);
+            if (part.isMultiValued()) {
+                var added = part.newElements(part.view(before, before), part.view(before, state));
+                for (int i = 0; i < added.length(); i++) {
+                    if (!holds(partIndex, added.get(i), before, state, true)) {
                         return false;
                     }
                 }
-            } else if (known.seen(place, before, before) != known.seen(place, before, state)
-                    && !holds(place, 0, before, state, true)) {
+            } else if (cache.keyOf(partIndex, before, before)
+                            != cache.keyOf(partIndex, before, state)
+                    && !holds(partIndex, 0, before, state, true)) {
                 return false;
             }
         }
@@ -169,37 +179,37 @@ final class ClaimGroup implements StateCheck {
     }
 
     /// Checks all tuples, assuming nothing about earlier states.
-    boolean allHold(int[] before, int[] state) {
+    boolean holdsFromScratch(int[] before, int[] state) {
         if (!tables.optimizations().enabled()) {
             synchronized (tables) {
                 return tuples.holds(before, state);
             }
         }
-        boolean holds = allHold(before, state, true);
-        if (holds && pairs != null) {
-            pairs.add(before, state);
+        boolean holds = checkAllTuples(before, state, true);
+        if (holds && passingPairs != null) {
+            passingPairs.add(before, state);
         }
         return holds;
     }
 
     /// Returns true if the cache shows that all tuples hold for a stuttering step.
     boolean holdsWhenStuttering(int[] state) {
-        return allHold(state, state, false);
+        return checkAllTuples(state, state, false);
     }
 
     /// @param evaluate whether to evaluate on a cache miss, instead of returning false
-    private boolean allHold(int[] before, int[] state, boolean evaluate) {
-        if (pairs != null && pairs.has(before, state)) {
-            memory.countLookup();
+    private boolean checkAllTuples(int[] before, int[] state, boolean evaluate) {
+        if (passingPairs != null && passingPairs.has(before, state)) {
+            cachePolicy.countLookup();
             return true;
         }
         if (singleLookup && bypassesCache()) {
             return evaluate && holdsWithoutCache(before, state);
         }
-        if (singleLookup || !places.getFirst().many()) {
+        if (singleLookup || !parts.getFirst().isMultiValued()) {
             return holds(0, 0, before, state, evaluate);
         }
-        var elements = places.getFirst().elements(places.getFirst().view(before, state));
+        var elements = parts.getFirst().elements(parts.getFirst().view(before, state));
         for (int i = 0; i < elements.length(); i++) {
             if (!holds(0, elements.get(i), before, state, evaluate)) {
                 return false;
@@ -210,10 +220,10 @@ final class ClaimGroup implements StateCheck {
 
     /// A cache that has proved useless is tried again only when the searches do not help either.
     private boolean bypassesCache() {
-        if (bypassed && Objects.requireNonNull(searches).isUseful()) {
+        if (bypassed && Objects.requireNonNull(searchMemo).isUseful()) {
             return true;
         }
-        boolean useless = memory.isUseless();
+        boolean useless = cachePolicy.isUseless();
         if (useless != bypassed) {
             bypassed = useless;
         }
@@ -221,92 +231,102 @@ final class ClaimGroup implements StateCheck {
     }
 
     private boolean holdsWithoutCache(int[] before, int[] state) {
-        var chosen = tuples.candidates(before, state);
-        var memo = Objects.requireNonNull(searches);
+        assert singleLookup : "only single-valued parts can be evaluated without the lock";
+        var witnesses = tuples.candidates(before, state);
+        var memo = Objects.requireNonNull(searchMemo);
         int result =
                 memo.isUseful()
                         ? memo.evaluate(
                                 before,
                                 state,
-                                values -> tuples.holds(values, chosen),
+                                values -> tuples.holds(values, witnesses),
                                 holds -> holds ? 1 : 0)
                         : SearchMemo.NOT_CACHED;
         return result == SearchMemo.NOT_CACHED
-                ? tuples.holds(SearchMemo.values(places, before, state, tables), chosen)
+                ? tuples.holds(ObservedPart.valuesIn(parts, before, state, tables), witnesses)
                 : result == 1;
     }
 
     /// Checks the tuples that contain one element of one part.
     ///
     /// @param element the element's id; ignored if the part is single-valued
-    private boolean holds(int place, int element, int[] before, int[] state, boolean evaluate) {
-        var now = memory.verdicts();
-        memory.countLookup();
-        int known = now.of(place, key(now, place, element, before, state));
-        return known == GroupResultCache.UNKNOWN
-                ? evaluate && evaluate(place, element, before, state)
-                : known == GroupResultCache.HOLDS;
+    private boolean holds(int partIndex, int element, int[] before, int[] state, boolean evaluate) {
+        var cache = cachePolicy.cache();
+        cachePolicy.countLookup();
+        int cached = cache.of(partIndex, key(cache, partIndex, element, before, state));
+        return cached == GroupResultCache.UNKNOWN
+                ? evaluate && evaluate(partIndex, element, before, state)
+                : cached == GroupResultCache.HOLDS;
     }
 
     /// Combines the element and the ids of the other parts into a cache key.
-    private long key(GroupResultCache now, int place, int element, int[] before, int[] state) {
+    private long key(
+            GroupResultCache cache, int partIndex, int element, int[] before, int[] state) {
         if (singleLookup) {
-            return now.keyOfAll(before, state);
+            return cache.keyOfAll(before, state);
         }
-        int folded = places.get(place).many() ? element : now.seen(place, before, state);
-        for (int other = 0; other < places.size(); other++) {
-            if (other != place || twice[place]) {
-                int seen = now.seen(other, before, state);
-                if (places.get(other).many() && places.get(other).empty(seen)) {
+        int folded =
+                parts.get(partIndex).isMultiValued()
+                        ? element
+                        : cache.keyOf(partIndex, before, state);
+        for (int other = 0; other < parts.size(); other++) {
+            if (other != partIndex || repeatedParts[partIndex]) {
+                int otherKey = cache.keyOf(other, before, state);
+                if (parts.get(other).isMultiValued() && parts.get(other).isEmpty(otherKey)) {
                     return GroupResultCache.NO_TUPLES;
                 }
-                folded = now.fold(folded, seen);
+                folded = cache.fold(folded, otherKey);
             }
         }
         return GroupResultCache.key(
-                folded, candidates == null ? 0 : now.seen(places.size(), before, state));
+                folded, candidates == null ? 0 : cache.keyOf(parts.size(), before, state));
     }
 
-    private boolean evaluate(int place, int element, int[] before, int[] state) {
+    private boolean evaluate(int partIndex, int element, int[] before, int[] state) {
         synchronized (tables) {
-            var now = memory.verdicts();
-            int known = now.of(place, key(now, place, element, before, state));
-            if (known != GroupResultCache.UNKNOWN) {
-                return known == GroupResultCache.HOLDS;
+            var cache = cachePolicy.cache();
+            int cached = cache.of(partIndex, key(cache, partIndex, element, before, state));
+            if (cached != GroupResultCache.UNKNOWN) {
+                return cached == GroupResultCache.HOLDS;
             }
-            boolean holds = evaluateTuples(place, element, before, state);
-            memory.recordEvaluation(
-                    singleLookup ? GroupTuples.ALL : place, element, before, state, holds);
-            if (settings.uses(ClaimCache.GROUP_RESULTS)) { var next = memory.verdicts(); next.put(place, key(next, place, element, before, state), holds); }
+            boolean holds = evaluateTuples(partIndex, element, before, state);
+            cachePolicy.recordEvaluation(
+                    singleLookup ? GroupTuples.ALL : partIndex, element, before, state, holds);
+            if (settings.uses(ClaimCache.GROUP_RESULTS)) {
+                var currentCache = cachePolicy.cache();
+                currentCache.put(
+                        partIndex, key(currentCache, partIndex, element, before, state), holds);
+            }
             return holds;
         }
     }
 
-    private boolean evaluateTuples(int place, int element, int[] before, int[] state) {
+    private boolean evaluateTuples(int partIndex, int element, int[] before, int[] state) {
+        assert Thread.holdsLock(tables);
         if (singleLookup) {
             return tuples.holds(before, state);
         }
-        int about = tuples.elementOf(place, element, before, state);
-        return inPairs && !memory.tracksReads() && settings.uses(ClaimCache.GROUP_RESULTS)
-                ? holdsWithEach(place, about, before, state)
-                : tuples.holds(place, about, before, state);
+        int elementId = tuples.elementOf(partIndex, element, before, state);
+        return hasOnlyPairs && !cachePolicy.tracksReads() && settings.uses(ClaimCache.GROUP_RESULTS)
+                ? holdsInAllPairs(partIndex, elementId, before, state)
+                : tuples.holds(partIndex, elementId, before, state);
     }
 
     /// Checks an element paired with each element of the other part.
-    private boolean holdsWithEach(int place, int element, int[] before, int[] state) {
-        int other = places.size() - 1 - place;
-        var at = places.get(other);
-        return at.elements(at.view(before, state)).stream()
-                .allMatch(each -> holdsForPair(place, element, other, each));
+    private boolean holdsInAllPairs(int partIndex, int element, int[] before, int[] state) {
+        int other = parts.size() - 1 - partIndex;
+        var part = parts.get(other);
+        return part.elements(part.view(before, state)).stream()
+                .allMatch(each -> holdsForPair(partIndex, element, other, each));
     }
 
-    private boolean holdsForPair(int place, int element, int other, int otherElement) {
-        int known = pairResults.get(place).get(element, otherElement);
-        if (known == PairMap.ABSENT) {
-            known = tuples.failTogether(place, element, other, otherElement) ? 1 : 0;
-            pairResults.get(place).put(element, otherElement, known);
+    private boolean holdsForPair(int partIndex, int element, int other, int otherElement) {
+        int cached = pairResults.get(partIndex).get(element, otherElement);
+        if (cached == PairMap.ABSENT) {
+            cached = tuples.failsForPair(partIndex, element, other, otherElement) ? 1 : 0;
+            pairResults.get(partIndex).put(element, otherElement, cached);
         }
-        return known == 0;
+        return cached == 0;
     }
 
     /// Reports every failing tuple.

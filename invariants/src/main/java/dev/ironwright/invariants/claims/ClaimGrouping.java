@@ -22,9 +22,9 @@ import java.util.Set;
 final class ClaimGrouping {
 
     private final Tables tables;
-    private final ObservedParts places;
+    private final CacheContext context;
     private final List<Member> members;
-    private final Map<ObservedPart, Integer> numbers = new HashMap<>();
+    private final Map<ObservedPart, Integer> partIndices = new HashMap<>();
     private final Map<Key, ClaimGroup> groups = new HashMap<>();
 
     /// A claim, with the current and previously grouped state parts of each of its components.
@@ -32,9 +32,9 @@ final class ClaimGrouping {
         final ClaimType type;
         final ClaimEvaluator evaluator;
         final Optional<ObservedPart> candidates;
-        final List<List<ObservedPart>> now = new ArrayList<>();
-        final List<Set<ObservedPart>> before = new ArrayList<>();
-        boolean begun;
+        final List<List<ObservedPart>> currentParts = new ArrayList<>();
+        final List<Set<ObservedPart>> groupedParts = new ArrayList<>();
+        boolean initialized;
 
         Member(ClaimType type, ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {
             this.type = type;
@@ -43,8 +43,8 @@ final class ClaimGrouping {
             evaluator
                     .stateComponents()
                     .forEach(_ -> {
-                        now.add(List.of());
-                        before.add(new HashSet<>());
+                        currentParts.add(List.of());
+                        groupedParts.add(new HashSet<>());
                     });
         }
     }
@@ -52,37 +52,40 @@ final class ClaimGrouping {
     /// Identifies a [ClaimGroup] by the indices of the state parts that it observes.
     ///
     /// @param candidates the index of the source of witness candidates, or -1
-    private record Key(ImmutableIntArray places, ImmutableIntArray twice, int candidates) {
+    private record Key(ImmutableIntArray parts, ImmutableIntArray repeatedParts, int candidates) {
 
         /// An additive hash would collide for the many sets of hosts with equal sums.
         @Override
         public int hashCode() {
             int hash = candidates;
-            for (int i = 0; i < places.length(); i++) {
-                hash = (hash ^ places.get(i)) * 0x9E3779B1;
+            for (int i = 0; i < parts.length(); i++) {
+                hash = (hash ^ parts.get(i)) * 0x9E3779B1;
                 hash ^= hash >>> 15;
             }
-            return hash + twice.length();
+            return hash + repeatedParts.length();
         }
     }
 
-    ClaimGrouping(Tables tables, ObservedParts places, List<ClaimTable.Part> parts) {
+    ClaimGrouping(Tables tables, CacheContext context, List<PreparedClaim> claims) {
         this.tables = tables;
-        this.places = places;
+        this.context = context;
         members =
-                parts.stream()
-                        .map(part -> new Member(part.type(), part.evaluator(), part.candidates()))
+                claims.stream()
+                        .map(claim ->
+                                new Member(claim.type(), claim.evaluator(), claim.candidates()))
                         .toList();
     }
 
-    /// Returns the groups added since the last call. Callers must hold the lock on the tables.
+    /// Returns the groups added since the last call.
     List<ClaimGroup> newGroups() {
+        assert Thread.holdsLock(tables);
         var added = new ArrayList<ClaimGroup>();
         for (var member : members) {
             if (refreshParts(member)) {
                 var assignments = new LinkedHashMap<ImmutableIntArray, List<List<ObservedPart>>>();
                 assign(member, assignments);
-                assignments.forEach((set, chosen) -> group(member, set, chosen, added));
+                assignments.forEach(
+                        (partSet, chosenParts) -> addToGroup(member, partSet, chosenParts, added));
             }
         }
         return added;
@@ -90,85 +93,88 @@ final class ClaimGrouping {
 
     /// Updates the parts that a claim ranges over, and returns true if any is new.
     private boolean refreshParts(Member member) {
-        boolean added = !member.begun;
-        member.begun = true;
-        for (int i = 0; i < member.now.size(); i++) {
-            member.before.get(i).addAll(member.now.get(i));
+        boolean added = !member.initialized;
+        member.initialized = true;
+        for (int i = 0; i < member.currentParts.size(); i++) {
+            member.groupedParts.get(i).addAll(member.currentParts.get(i));
             int component = member.evaluator.stateComponents().get(i);
-            member.now.set(i, places.of(member.type.components().get(component)));
-            added |= member.now.get(i).size() > member.before.get(i).size();
+            member.currentParts.set(i, context.parts().of(member.type.components().get(component)));
+            added |= member.currentParts.get(i).size() > member.groupedParts.get(i).size();
         }
         return added;
     }
 
     /// Enumerates the assignments of parts to components that use a new part, by set of parts.
     private void assign(Member member, Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
-        int components = member.now.size();
+        int components = member.currentParts.size();
         if (components == 0) {
             into.put(ImmutableIntArray.of(), List.of(List.of()));
         }
         for (int firstNew = 0; firstNew < components; firstNew++) {
             var choices = new ArrayList<List<ObservedPart>>();
             for (int i = 0; i < components; i++) {
-                var before = member.before.get(i);
+                var groupedParts = member.groupedParts.get(i);
                 int order = Integer.compare(i, firstNew);
                 choices.add(
                         order > 0
-                                ? member.now.get(i)
-                                : member.now.get(i).stream()
-                                        .filter(place -> before.contains(place) == order < 0)
+                                ? member.currentParts.get(i)
+                                : member.currentParts.get(i).stream()
+                                        .filter(part -> groupedParts.contains(part) == order < 0)
                                         .toList());
             }
             if (choices.stream().noneMatch(List::isEmpty)) {
-                choose(choices, new ArrayList<>(), into);
+                enumerateAssignments(choices, new ArrayList<>(), into);
             }
         }
     }
 
-    private void choose(
+    private void enumerateAssignments(
             List<List<ObservedPart>> choices,
-            List<ObservedPart> chosen,
+            List<ObservedPart> chosenParts,
             Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
-        if (chosen.size() == choices.size()) {
-            into.computeIfAbsent(numbers(chosen), _ -> new ArrayList<>(2)).add(List.copyOf(chosen));
+        if (chosenParts.size() == choices.size()) {
+            into.computeIfAbsent(indicesOf(chosenParts), _ -> new ArrayList<>(2))
+                    .add(List.copyOf(chosenParts));
             return;
         }
-        for (var place : choices.get(chosen.size())) {
-            chosen.add(place);
-            choose(choices, chosen, into);
-            chosen.removeLast();
+        for (var part : choices.get(chosenParts.size())) {
+            chosenParts.add(part);
+            enumerateAssignments(choices, chosenParts, into);
+            chosenParts.removeLast();
         }
     }
 
     /// Returns the sorted, distinct indices of these parts.
-    private ImmutableIntArray numbers(List<ObservedPart> some) {
+    private ImmutableIntArray indicesOf(List<ObservedPart> parts) {
         return ImmutableIntArray.copyOf(
-                some.stream().mapToInt(this::number).sorted().distinct().toArray());
+                parts.stream().mapToInt(this::indexOf).sorted().distinct().toArray());
     }
 
-    private int number(ObservedPart place) {
-        return numbers.computeIfAbsent(place, _ -> numbers.size());
+    private int indexOf(ObservedPart part) {
+        return partIndices.computeIfAbsent(part, _ -> partIndices.size());
     }
 
-    private void group(
+    private void addToGroup(
             Member member,
-            ImmutableIntArray set,
+            ImmutableIntArray partSet,
             List<List<ObservedPart>> assignments,
             List<ClaimGroup> added) {
-        var twice = new HashSet<ObservedPart>();
+        var repeatedParts = new HashSet<ObservedPart>();
         for (var assignment : assignments) {
-            var once = new HashSet<ObservedPart>();
-            assignment.stream().filter(place -> !once.add(place)).forEach(twice::add);
+            var distinctParts = new HashSet<ObservedPart>();
+            assignment.stream()
+                    .filter(part -> !distinctParts.add(part))
+                    .forEach(repeatedParts::add);
         }
         var key =
                 new Key(
-                        set,
-                        numbers(List.copyOf(twice)),
-                        member.candidates.map(this::number).orElse(-1));
+                        partSet,
+                        indicesOf(List.copyOf(repeatedParts)),
+                        member.candidates.map(this::indexOf).orElse(-1));
         var group = groups.get(key);
         if (group == null) {
-            var inOrder = assignments.getFirst().stream().distinct().toList();
-            group = new ClaimGroup(tables, inOrder, twice, member.candidates, places);
+            var orderedParts = assignments.getFirst().stream().distinct().toList();
+            group = new ClaimGroup(tables, orderedParts, repeatedParts, member.candidates, context);
             groups.put(key, group);
             added.add(group);
         }

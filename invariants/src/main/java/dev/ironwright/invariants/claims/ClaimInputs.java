@@ -19,21 +19,21 @@ final class ClaimInputs {
     private static final IntUnaryOperator WHOLE_VALUE = IntUnaryOperator.identity();
 
     private final Tables tables;
-    private final ObservedParts registry;
+    private final CacheContext context;
 
     /// Parts with the same structure as those of every query.
-    private final List<ObservedPart> shape;
+    private final List<ObservedPart> templateParts;
 
     private volatile @Nullable GroupReadTracker tracker;
-    private boolean tried;
+    private boolean trackingAttempted;
     private List<ClaimCacheKey> keys = List.of();
     private final AtomicInteger version = new AtomicInteger();
 
-    /// @param shape the parts of any one query of the claim
-    ClaimInputs(Tables tables, ObservedParts registry, List<ObservedPart> shape) {
+    /// @param templateParts the parts of any one query of the claim
+    ClaimInputs(Tables tables, CacheContext context, List<ObservedPart> templateParts) {
         this.tables = tables;
-        this.registry = registry;
-        this.shape = shape;
+        this.context = context;
+        this.templateParts = templateParts;
     }
 
     /// Returns a number that increases whenever the inputs change.
@@ -43,12 +43,12 @@ final class ClaimInputs {
 
     /// Starts to track reads. Returns false if that is pointless, or was tried before.
     boolean narrow() {
-        if (tried || shape.stream().allMatch(part -> part.madeOf().isEmpty())) {
+        if (trackingAttempted || templateParts.stream().allMatch(part -> part.slots().isEmpty())) {
             return false;
         }
-        tried = true;
+        trackingAttempted = true;
         synchronized (tables) {
-            tracker = new GroupReadTracker(tables, registry.readClaims(), shape);
+            tracker = new GroupReadTracker(tables, context.instrumentedClaims(), templateParts);
             keys = tracker.keys();
         }
         version.incrementAndGet();
@@ -58,7 +58,7 @@ final class ClaimInputs {
     /// Stops tracking reads permanently.
     void widen() {
         version.addAndGet(tracker == null ? 0 : 1);
-        tried = true;
+        trackingAttempted = true;
         tracker = null;
         keys = List.of();
     }
@@ -71,7 +71,7 @@ final class ClaimInputs {
         }
         synchronized (tables) {
             evaluation.accept(current);
-            if (!current.isPossible()) {
+            if (!current.isUsable()) {
                 widen();
             } else if (!current.isCoveredBy(keys)) {
                 keys = current.keys();
@@ -84,29 +84,35 @@ final class ClaimInputs {
     ///
     /// @param before whether the part is evaluated in the state before the step
     /// @param restricted whether to apply the recorded reads
-    void add(int index, ObservedPart part, boolean before, boolean restricted, List<Input> into) {
+    void addInputs(
+            int index, ObservedPart part, boolean before, boolean restricted, List<Input> inputs) {
         var fields =
-                restricted && !keys.isEmpty() && keys.get(index) instanceof ClaimCacheKey.OfParts it
+                restricted
+                                && !keys.isEmpty()
+                                && keys.get(index) instanceof ClaimCacheKey.ByFields it
                         ? it
                         : null;
-        var slots = part.madeOf();
+        var slots = part.slots();
         for (int i = 0; i < slots.size(); i++) {
             int slot = slots.get(i).slot();
             IntUnaryOperator key = WHOLE_VALUE;
             if (fields != null) {
                 synchronized (tables) {
-                    key = registry.readClaims().seen(slot, fields.values().get(i).read());
+                    key =
+                            context.instrumentedClaims()
+                                    .projection(slot, fields.projections().get(i).read());
                 }
             }
-            into.add(new Input.Value(slot, before || slots.get(i).before(), key));
+            inputs.add(new Input.Value(slot, before || slots.get(i).before(), key));
         }
         if (fields != null && fields.compared()) {
-            into.add(new Input.Equality(slots.getFirst().slot()));
+            inputs.add(new Input.Equality(slots.getFirst().slot()));
         }
-        switch (part instanceof CollectionPart collection ? collection.parts() : part) {
+        switch (part instanceof CollectionPart collection ? collection.source() : part) {
             case ObservedPart.AllPackets all ->
-                    into.add(new Input.AllPackets(all.reader(), before));
-            case ObservedPart.Inbox inbox -> into.add(new Input.AllPackets(inbox.reader(), before));
+                    inputs.add(new Input.AllPackets(all.reader(), before));
+            case ObservedPart.Inbox inbox ->
+                    inputs.add(new Input.AllPackets(inbox.reader(), before));
             default -> {}
         }
     }

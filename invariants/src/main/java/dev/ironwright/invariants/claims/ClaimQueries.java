@@ -27,11 +27,11 @@ final class ClaimQueries {
     private final List<List<Choice>> choices = new ArrayList<>();
 
     /// The reads of the claim itself, and of each abstraction function that it uses.
-    private final ClaimInputs own;
+    private final ClaimInputs claimInputs;
 
     private final Map<Abstraction, ClaimInputs> abstractions = new LinkedHashMap<>();
 
-    /// The index of each component's part in the shape of [#own].
+    /// The index of each component's part in the shape of [#claimInputs].
     private final ImmutableIntArray positions;
 
     /// What a state-dependent component is assigned to.
@@ -41,52 +41,51 @@ final class ClaimQueries {
         record Sender(Class<?> message, int host) implements Choice {}
     }
 
-    /// Callers must hold the lock on the tables.
-    ///
     /// @param refinement the table of the claim, if it is a refinement
     ClaimQueries(
             Tables tables,
-            ObservedParts registry,
-            ClaimTable.Part claim,
+            CacheContext context,
+            PreparedClaim claim,
             @Nullable RefinementTable refinement) {
+        assert Thread.holdsLock(tables);
         this.tables = tables;
         this.refinement = refinement;
         evaluator = claim.evaluator();
         candidates = claim.candidates().orElse(null);
         if (refinement == null) {
             for (int component : evaluator.stateComponents()) {
-                choices.add(choicesOf(registry, claim.type().components().get(component)));
+                choices.add(choicesOf(context, claim.type().components().get(component)));
             }
         } else {
-            track(registry, registry.abstraction(claim.type()));
+            track(context, context.parts().abstraction(claim.type()));
         }
-        var shape = new ArrayList<ObservedPart>();
+        var templateParts = new ArrayList<ObservedPart>();
         for (var each : choices) {
             // Reads of a packet are not tracked, like those of a constant environment.
             var part =
                     !each.isEmpty() && each.getFirst() instanceof Choice.Part(var first)
                             ? first
                             : new ObservedPart.Variables(tables, -1);
-            shape.add(part);
+            templateParts.add(part);
             if (part instanceof ObservedPart.Abstract(var abstraction)) {
-                track(registry, abstraction);
+                track(context, abstraction);
             }
         }
-        positions = ImmutableIntArray.copyOf(IntStream.range(0, shape.size()));
-        claim.candidates().ifPresent(shape::add);
-        own = new ClaimInputs(tables, registry, shape);
+        positions = ImmutableIntArray.copyOf(IntStream.range(0, templateParts.size()));
+        claim.candidates().ifPresent(templateParts::add);
+        claimInputs = new ClaimInputs(tables, context, templateParts);
     }
 
-    private void track(ObservedParts registry, Abstraction abstraction) {
-        abstractions.put(abstraction, new ClaimInputs(tables, registry, abstraction.parts()));
+    private void track(CacheContext context, Abstraction abstraction) {
+        abstractions.put(abstraction, new ClaimInputs(tables, context, abstraction.parts()));
     }
 
-    private List<Choice> choicesOf(ObservedParts registry, Component component) {
+    private List<Choice> choicesOf(CacheContext context, Component component) {
         return component instanceof Component.Packets(var message)
                 ? IntStream.range(0, tables.hosts())
                         .<Choice>mapToObj(host -> new Choice.Sender(message, host))
                         .toList()
-                : registry.of(component).stream().<Choice>map(Choice.Part::new).toList();
+                : context.parts().of(component).stream().<Choice>map(Choice.Part::new).toList();
     }
 
     List<ClaimQuery> all() {
@@ -96,7 +95,7 @@ final class ClaimQueries {
     }
 
     private int currentVersion() {
-        int sum = own.version();
+        int sum = claimInputs.version();
         for (var each : abstractions.values()) {
             sum += each.version();
         }
@@ -107,7 +106,7 @@ final class ClaimQueries {
         private final List<Choice> assigned;
 
         /// The version of the inputs that the search knows.
-        private int announced;
+        private int reportedVersion;
 
         Query(List<Choice> assigned) {
             this.assigned = assigned;
@@ -120,7 +119,7 @@ final class ClaimQueries {
 
         @Override
         public List<Input> inputs() {
-            announced = version();
+            reportedVersion = version();
             return inputs(true);
         }
 
@@ -134,20 +133,21 @@ final class ClaimQueries {
             int packets = 0;
             for (int i = 0; i < assigned.size(); i++) {
                 switch (assigned.get(i)) {
-                    case Choice.Part(var part) -> own.add(i, part, false, restricted, inputs);
+                    case Choice.Part(var part) ->
+                            claimInputs.addInputs(i, part, false, restricted, inputs);
                     case Choice.Sender(var message, int host) ->
                             inputs.add(new Input.EachPacket(message, host, packets++));
                 }
             }
             if (candidates != null) {
-                own.add(assigned.size(), candidates, false, restricted, inputs);
+                claimInputs.addInputs(assigned.size(), candidates, false, restricted, inputs);
             }
-            abstractions.forEach((abstraction, reads) -> {
+            abstractions.forEach((abstraction, abstractionInputs) -> {
                 var parts = abstraction.parts();
                 for (int i = 0; i < parts.size(); i++) {
-                    reads.add(i, parts.get(i), false, restricted, inputs);
+                    abstractionInputs.addInputs(i, parts.get(i), false, restricted, inputs);
                     if (refinement != null) {
-                        reads.add(i, parts.get(i), true, restricted, inputs);
+                        abstractionInputs.addInputs(i, parts.get(i), true, restricted, inputs);
                     }
                 }
             });
@@ -157,13 +157,16 @@ final class ClaimQueries {
         @Override
         public boolean fails(int[] before, int[] state, List<Packet<?>> packets) {
             for (var each : abstractions.entrySet()) {
-                each.getValue().track(tracker -> each.getKey().recordReads(tracker, state));
+                each.getValue()
+                        .track(tracker -> tracker.recordAbstractionReads(each.getKey(), state));
                 if (refinement != null) {
-                    each.getValue().track(tracker -> each.getKey().recordReads(tracker, before));
+                    each.getValue()
+                            .track(tracker ->
+                                    tracker.recordAbstractionReads(each.getKey(), before));
                 }
             }
             // With outdated inputs, the arguments may combine values that never occur together.
-            if (!abstractions.isEmpty() && version() != announced) {
+            if (!abstractions.isEmpty() && version() != reportedVersion) {
                 return false;
             }
             if (refinement != null) {
@@ -174,8 +177,9 @@ final class ClaimQueries {
                     candidates == null
                             ? List.of()
                             : (List<?>) candidates.valueIn(before, state, tables);
-            own.track(tracker -> tracker.fails(evaluator, positions, values, witnesses));
-            return version() == announced && evaluator.firstFailure(values, witnesses).isPresent();
+            claimInputs.track(tracker -> tracker.fails(evaluator, positions, values, witnesses));
+            return version() == reportedVersion
+                    && evaluator.firstFailure(values, witnesses).isPresent();
         }
 
         private List<List<?>> values(int[] before, int[] state, List<Packet<?>> packets) {
@@ -193,7 +197,7 @@ final class ClaimQueries {
 
         @Override
         public boolean narrow() {
-            boolean narrowed = own.narrow();
+            boolean narrowed = claimInputs.narrow();
             for (var each : abstractions.values()) {
                 narrowed |= each.narrow();
             }
@@ -202,7 +206,7 @@ final class ClaimQueries {
 
         @Override
         public void widen() {
-            own.widen();
+            claimInputs.widen();
             abstractions.values().forEach(ClaimInputs::widen);
         }
     }

@@ -31,9 +31,9 @@ final class ClaimSymmetryCheck implements Runnable {
     private final List<Exchange> exchanges;
     private final Queue<Evaluation> evaluated = new ConcurrentLinkedQueue<>();
     private final Queue<Evaluation> images = new ArrayDeque<>();
-    private final Set<Tuple> known = new HashSet<>();
+    private final Set<Tuple> queuedTuples = new HashSet<>();
     private final Set<Tuple> compared = new HashSet<>();
-    private int beyond;
+    private int extraChecks;
 
     private record Tuple(Claim claim, List<?> candidates) {}
 
@@ -55,11 +55,11 @@ final class ClaimSymmetryCheck implements Runnable {
             checkDomains();
         }
         for (var next = evaluated.poll(); next != null; next = evaluated.poll()) {
-            compare(next);
+            checkEvaluation(next);
         }
-        while (!images.isEmpty() && beyond < MAX_EXTRA) {
-            beyond++;
-            compare(images.remove());
+        while (!images.isEmpty() && extraChecks < MAX_EXTRA) {
+            extraChecks++;
+            checkEvaluation(images.remove());
         }
     }
 
@@ -83,29 +83,30 @@ final class ClaimSymmetryCheck implements Runnable {
         }
     }
 
-    private void compare(Evaluation each) {
-        if (!compared.add(new Tuple(each.claim(), each.candidates()))) {
+    private void checkEvaluation(Evaluation evaluation) {
+        if (!compared.add(new Tuple(evaluation.claim(), evaluation.candidates()))) {
             return;
         }
         for (var exchange : exchanges) {
-            var image = image(each, exchange);
-            if (image.fails() != each.fails()) {
-                throw differs(each, exchange, "%s: %s".formatted(image.claim(), describe(image)));
+            var image = evaluationUnderSwap(evaluation, exchange);
+            if (image.fails() != evaluation.fails()) {
+                throw differs(
+                        evaluation, exchange, "%s: %s".formatted(image.claim(), describe(image)));
             }
-            if (known.add(new Tuple(image.claim(), image.candidates()))) {
+            if (queuedTuples.add(new Tuple(image.claim(), image.candidates()))) {
                 images.add(image);
             }
         }
     }
 
-    private Evaluation image(Evaluation each, Exchange exchange) {
+    private Evaluation evaluationUnderSwap(Evaluation evaluation, Exchange exchange) {
         var images = exchange.images();
         try {
-            var claim = (Claim) images.of(each.claim());
-            var candidates = candidates(each.candidates(), images);
+            var claim = (Claim) images.of(evaluation.claim());
+            var candidates = candidates(evaluation.candidates(), images);
             return new Evaluation(claim, candidates, evaluator.fails(claim, candidates));
         } catch (MistakeException e) {
-            throw differs(each, exchange, e.mistake().what());
+            throw differs(evaluation, exchange, e.mistake().what());
         }
     }
 
@@ -120,16 +121,17 @@ final class ClaimSymmetryCheck implements Runnable {
                 : ((Packets<?>) images.of(new Packets(all))).all();
     }
 
-    private static String describe(Evaluation each) {
-        return each.fails() == (each.claim() instanceof Reachable) ? "true" : "false";
+    private static String describe(Evaluation evaluation) {
+        return evaluation.fails() == (evaluation.claim() instanceof Reachable) ? "true" : "false";
     }
 
-    private static MistakeException differs(Evaluation each, Exchange exchange, String image) {
+    private static MistakeException differs(
+            Evaluation evaluation, Exchange exchange, String image) {
         return AsymmetryMistake.differs(
-                each.claim().getClass(),
+                evaluation.claim().getClass(),
                 "a claim treats interchangeable hosts or values differently",
                 exchange.words(),
-                "%s: %s".formatted(each.claim(), describe(each)),
+                "%s: %s".formatted(evaluation.claim(), describe(evaluation)),
                 image);
     }
 }

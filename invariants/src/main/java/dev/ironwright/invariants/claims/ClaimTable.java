@@ -29,12 +29,13 @@ import java.util.stream.Stream;
 final class ClaimTable {
 
     private final Tables tables;
-    private final List<Part> parts;
+    private final List<PreparedClaim> claims;
     private final ClaimGrouping grouping;
     private final List<ClaimTuples> tuples;
-    private final List<PacketClaim> overPackets = new ArrayList<>();
+    private final List<PacketClaim> packetClaims = new ArrayList<>();
     private final Map<ObservedPart, Dependents> dependentsOfParts = new LinkedHashMap<>();
-    private final ObservedParts places;
+    private final CacheContext context;
+    private final ClaimTableAudit audit;
     private volatile Index index =
             new Index(-1, new ClaimGroup[0], new Dependents[0][], new HostGroups[0], null);
 
@@ -54,24 +55,24 @@ final class ClaimTable {
 
     /// A part of the state, and the claim groups to check when it changes.
     private static final class Dependents {
-        private final ObservedPart place;
+        private final ObservedPart part;
         private volatile ClaimGroup[] groups = new ClaimGroup[0];
 
-        Dependents(ObservedPart place) {
-            this.place = place;
+        Dependents(ObservedPart part) {
+            this.part = part;
         }
 
-        void add(List<ClaimGroup> more) {
-            groups = together(groups, more);
+        void add(List<ClaimGroup> additional) {
+            groups = concat(groups, additional);
         }
 
         /// Checks the groups after a change to this slot, given that they held before it.
-        boolean holds(int slot, int[] before, int[] state) {
-            if (place.keeps(slot, before, state)) {
+        boolean holdsIfHeldBefore(int slot, int[] before, int[] state) {
+            if (part.ignoresChange(slot, before, state)) {
                 return true;
             }
             for (var group : groups) {
-                if (!group.holds(before, state)) {
+                if (!group.holdsIfHeldBefore(before, state)) {
                     return false;
                 }
             }
@@ -80,12 +81,13 @@ final class ClaimTable {
 
         /// Also skips changes to unread fields, which requires that the groups have checked
         /// `before`.
-        boolean stillHolds(int slot, int[] before, int[] state) {
-            if (place.keeps(slot, before, state)) {
+        boolean holdsIfCheckedBefore(int slot, int[] before, int[] state) {
+            if (part.ignoresChange(slot, before, state)) {
                 return true;
             }
             for (var group : groups) {
-                if (group.isAffectedBy(slot, before, state) && !group.stillHolds(before, state)) {
+                if (group.isAffectedBy(slot, before, state)
+                        && !group.holdsIfCheckedBefore(before, state)) {
                     return false;
                 }
             }
@@ -93,48 +95,46 @@ final class ClaimTable {
         }
     }
 
-    /// A claim with its evaluator and the source of its witness candidates.
-    record Part(ClaimType type, ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {}
-
-    ClaimTable(Tables tables, ObservedParts places, ClaimType type) {
+    ClaimTable(Tables tables, CacheContext context, ClaimType type) {
         this(
                 tables,
-                places,
-                List.of(
-                        new Part(
-                                type,
-                                new ClaimEvaluator(tables, type),
-                                type.witness().map(places::candidates))));
+                context,
+                List.of(PreparedClaim.of(new ClaimEvaluator(tables, type), context.parts())));
     }
 
-    private ClaimTable(Tables tables, ObservedParts places, List<Part> parts) {
+    private ClaimTable(Tables tables, CacheContext context, List<PreparedClaim> claims) {
         this.tables = tables;
-        this.parts = parts;
-        this.places = places;
-        tuples = parts.stream().map(part -> new ClaimTuples(tables, places, part)).toList();
-        var grouped = new ArrayList<Part>();
-        for (var part : parts) {
-            PacketClaim.of(part.evaluator)
-                    .filter(_ -> places.settings().uses(ClaimCache.PACKET_MASKS))
-                    .ifPresentOrElse(overPackets::add, () -> grouped.add(part));
+        this.claims = claims;
+        this.context = context;
+        tuples =
+                claims.stream()
+                        .map(claim -> new ClaimTuples(tables, context.parts(), claim))
+                        .toList();
+        var grouped = new ArrayList<PreparedClaim>();
+        for (var claim : claims) {
+            PacketClaim.of(claim.evaluator())
+                    .filter(_ -> context.settings().uses(ClaimCache.PACKET_MASKS))
+                    .ifPresentOrElse(packetClaims::add, () -> grouped.add(claim));
         }
-        grouping = new ClaimGrouping(tables, places, grouped);
+        grouping = new ClaimGrouping(tables, context, grouped);
+        audit = new ClaimTableAudit(tables, context, claims);
     }
 
     /// Returns a table for the conjunction of the claims, which needs fewer lookups.
-    static ClaimTable together(Tables tables, ObservedParts places, List<ClaimTable> claims) {
+    static ClaimTable conjunctionOf(
+            Tables tables, CacheContext context, List<ClaimTable> conjuncts) {
         return new ClaimTable(
-                tables, places, claims.stream().flatMap(each -> each.parts.stream()).toList());
+                tables, context, conjuncts.stream().flatMap(each -> each.claims.stream()).toList());
     }
 
     /// Returns the first claim of this table.
     ClaimType type() {
-        return parts.getFirst().type;
+        return claims.getFirst().type();
     }
 
     /// Returns the first claim of this table with its evaluator.
-    Part part() {
-        return parts.getFirst();
+    PreparedClaim claim() {
+        return claims.getFirst();
     }
 
     /// Returns the groups created so far.
@@ -143,71 +143,84 @@ final class ClaimTable {
     }
 
     Stream<ClaimEvaluator> evaluators() {
-        return parts.stream().map(Part::evaluator);
+        return claims.stream().map(PreparedClaim::evaluator);
     }
 
     /// Returns the number of tuples evaluated.
     long tuples() {
-        return parts.stream().mapToLong(part -> part.evaluator.evaluations()).sum();
+        return claims.stream().mapToLong(claim -> claim.evaluator().evaluations()).sum();
     }
 
     /// Returns true if any evaluation so far has failed.
     boolean failed() {
-        return parts.stream().anyMatch(part -> part.evaluator.failed());
+        return claims.stream().anyMatch(claim -> claim.evaluator().failed());
     }
 
     /// Returns true if the claim holds in a state, given that it held in the predecessor.
-    boolean holds(Arrival state) {
+    boolean holdsIfHeldBefore(Arrival state) {
+        boolean holds = checkChangedSlots(state);
+        assert audit.confirmsIfHeldBefore(holds, state) : CacheAudit.MISMATCH;
+        return holds;
+    }
+
+    private boolean checkChangedSlots(Arrival state) {
         var before = state.before();
         if (before == null || !tables.optimizations().enabled()) {
-            return allHold(state.state(), state.state());
+            return checkAllGroups(state.state(), state.state());
         }
         var current = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
             for (var dependents : current.bySlot[slot]) {
-                if (!dependents.holds(slot, before, state.state())) {
+                if (!dependents.holdsIfHeldBefore(slot, before, state.state())) {
                     return false;
                 }
             }
         }
-        return current.packets == null || current.packets.stillHold(state, before);
+        return current.packets == null || current.packets.holdIfHeldBefore(state, before);
     }
 
-    /// Checks the claim with a time limit.
+    /// Like [#holdsIfHeldBefore(Arrival)], with a time limit, and therefore without an audit.
     ///
     /// @throws SlowClaimException if the limit is exceeded
-    boolean holds(Arrival state, Duration most) {
-        long end = System.nanoTime() + most.toNanos();
+    boolean holdsIfHeldBefore(Arrival state, Duration timeLimit) {
+        long end = System.nanoTime() + timeLimit.toNanos();
         evaluators().forEach(each -> each.setDeadline(end));
         try {
-            return holds(state);
+            return checkChangedSlots(state);
         } finally {
             evaluators().forEach(each -> each.setDeadline(null));
         }
     }
 
-    /// A faster [#holds] that skips changes to fields that no claim reads. Requires that this
-    /// table has checked `before`.
-    boolean stillHolds(Arrival state, int[] before) {
+    /// A faster [#holdsIfHeldBefore(Arrival)] that skips changes to fields that no claim reads.
+    /// Requires that this table has itself checked `before`, and found that the claim holds.
+    boolean holdsIfCheckedBefore(Arrival state, int[] before) {
+        boolean holds = checkChangedFields(state, before);
+        assert audit.confirmsIfCheckedBefore(holds, before, state.state()) : CacheAudit.MISMATCH;
+        return holds;
+    }
+
+    private boolean checkChangedFields(Arrival state, int[] before) {
         var current = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
             boolean holds =
                     slot < current.byHost.length
-                            ? current.byHost[slot].stillHolds(state, before)
-                            : stillHolds(current.bySlot[slot], slot, before, state.state());
+                            ? current.byHost[slot].holdsIfCheckedBefore(state, before)
+                            : holdsIfCheckedBefore(
+                                    current.bySlot[slot], slot, before, state.state());
             if (!holds) {
                 return false;
             }
         }
-        return current.packets == null || current.packets.stillHold(state, before);
+        return current.packets == null || current.packets.holdIfHeldBefore(state, before);
     }
 
-    private static boolean stillHolds(
+    private static boolean holdsIfCheckedBefore(
             Dependents[] dependentsOfParts, int slot, int[] before, int[] state) {
         for (var dependents : dependentsOfParts) {
-            if (!dependents.stillHolds(slot, before, state)) {
+            if (!dependents.holdsIfCheckedBefore(slot, before, state)) {
                 return false;
             }
         }
@@ -215,14 +228,20 @@ final class ClaimTable {
     }
 
     /// Checks all tuples of a step, assuming nothing about earlier states.
-    boolean allHold(int[] before, int[] state) {
+    boolean holdsFromScratch(int[] before, int[] state) {
+        boolean holds = checkAllGroups(before, state);
+        assert audit.confirmsFromScratch(holds, before, state) : CacheAudit.MISMATCH;
+        return holds;
+    }
+
+    private boolean checkAllGroups(int[] before, int[] state) {
         var current = index();
         for (var group : current.all) {
-            if (!group.allHold(before, state)) {
+            if (!group.holdsFromScratch(before, state)) {
                 return false;
             }
         }
-        return current.packets == null || current.packets.allHold(Arrival.at(state));
+        return current.packets == null || current.packets.holdFromScratch(Arrival.at(state));
     }
 
     /// Returns true if the cache shows that the claim holds for a stuttering step.
@@ -232,12 +251,17 @@ final class ClaimTable {
                 return false;
             }
         }
+        assert audit.confirmsFromScratch(true, state, state) : CacheAudit.MISMATCH;
         return true;
     }
 
+    ClaimTableAudit audit() {
+        return audit;
+    }
+
     /// Returns true if a state satisfies the goal, given that its predecessor did not.
-    boolean met(Arrival state) {
-        return !holds(state);
+    boolean isReachedIn(Arrival state) {
+        return !holdsIfHeldBefore(state);
     }
 
     /// Returns the first failing tuple by printed form, which is independent of search order.
@@ -251,11 +275,11 @@ final class ClaimTable {
         Consumer<FalseTuple> into = each -> all.putIfAbsent(each.claim(), each);
         var current = index();
         for (var group : current.all) {
-            if (!group.allHold(before, state)) {
+            if (!group.holdsFromScratch(before, state)) {
                 group.failures(before, state, into);
             }
         }
-        if (current.packets != null && !current.packets.allHold(Arrival.at(state))) {
+        if (current.packets != null && !current.packets.holdFromScratch(Arrival.at(state))) {
             tuples.forEach(each -> each.failures(before, state, into));
         }
         return all.values().stream()
@@ -264,7 +288,7 @@ final class ClaimTable {
     }
 
     /// Evaluates every tuple, bypassing the cache, and returns true if all hold.
-    boolean holdsUncached(int[] state) {
+    boolean holdsWithoutCache(int[] state) {
         return tuples.stream().allMatch(each -> each.holds(state, state, tables));
     }
 
@@ -277,17 +301,17 @@ final class ClaimTable {
     /// [dev.ironwright.explorer.rows.PacketSet].
     boolean readsContents() {
         return uncached().readsChannels()
-                && (overPackets.isEmpty() || overPackets.getFirst().readsContents());
+                && (packetClaims.isEmpty() || packetClaims.getFirst().readsContents());
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
-    <T> T answer(Claim tuple, String method, Supplier<T> code) {
-        return parts.getFirst().evaluator.answer(tuple, method, code);
+    <T> T invoke(Claim tuple, String method, Supplier<T> code) {
+        return claims.getFirst().evaluator().answer(tuple, method, code);
     }
 
     /// Returns the number of evaluations in which each named premise was true.
     Map<String, Long> premises() {
-        return parts.getFirst().evaluator.premises();
+        return claims.getFirst().evaluator().premises();
     }
 
     private Index index() {
@@ -301,69 +325,74 @@ final class ClaimTable {
             if (index.kinds == kinds) {
                 return index;
             }
-            var more = grouping.newGroups();
-            var looked = new LinkedHashMap<ObservedPart, List<ClaimGroup>>();
-            for (var group : more) {
+            var additional = grouping.newGroups();
+            var groupsByPart = new LinkedHashMap<ObservedPart, List<ClaimGroup>>();
+            for (var group : additional) {
                 group.observedParts()
-                        .forEach(p -> looked.computeIfAbsent(p, _ -> new ArrayList<>()).add(group));
+                        .forEach(p ->
+                                groupsByPart.computeIfAbsent(p, _ -> new ArrayList<>()).add(group));
             }
-            var fresh = new ArrayList<Dependents>();
-            looked.forEach((place, there) -> {
-                var known = dependentsOfParts.get(place);
+            var newDependents = new ArrayList<Dependents>();
+            groupsByPart.forEach((part, groupsOfPart) -> {
+                var known = dependentsOfParts.get(part);
                 if (known == null) {
-                    known = new Dependents(place);
-                    dependentsOfParts.put(place, known);
-                    fresh.add(known);
+                    known = new Dependents(part);
+                    dependentsOfParts.put(part, known);
+                    newDependents.add(known);
                 }
-                known.add(there);
+                known.add(groupsOfPart);
             });
-            var bySlot = bySlot(fresh);
+            var bySlot = bySlot(newDependents);
             var packets =
-                    index.packets == null && !overPackets.isEmpty()
-                            ? new PacketChecks(tables, places, overPackets)
+                    index.packets == null && !packetClaims.isEmpty()
+                            ? new PacketChecks(
+                                    tables, context.parts(), packetClaims, context.settings())
                             : index.packets;
-            index = new Index(kinds, together(index.all, more), bySlot, byHost(bySlot), packets);
+            index =
+                    new Index(
+                            kinds, concat(index.all, additional), bySlot, byHost(bySlot), packets);
             return index;
         }
     }
 
     private HostGroups[] byHost(Dependents[][] bySlot) {
-        int hosts = places.settings().uses(ClaimCache.HOST_GROUPS) ? tables.hosts() : 0;
-return IntStream.range(0, hosts)
+        int hosts = context.settings().uses(ClaimCache.HOST_GROUPS) ? tables.hosts() : 0;
+        return IntStream.range(0, hosts)
                 .mapToObj(host -> {
                     var groups =
                             Stream.of(bySlot[host])
                                     .flatMap(dependents -> Stream.of(dependents.groups))
                                     .distinct()
                                     .toArray(ClaimGroup[]::new);
-                    return new HostGroups(tables, places, host, groups);
+                    return new HostGroups(tables, context, host, groups);
                 })
                 .toArray(HostGroups[]::new);
     }
 
-    private static ClaimGroup[] together(ClaimGroup[] all, List<ClaimGroup> more) {
-        return more.isEmpty()
+    private static ClaimGroup[] concat(ClaimGroup[] all, List<ClaimGroup> additional) {
+        return additional.isEmpty()
                 ? all
-                : ObjectArrays.concat(all, more.toArray(ClaimGroup[]::new), ClaimGroup.class);
+                : ObjectArrays.concat(all, additional.toArray(ClaimGroup[]::new), ClaimGroup.class);
     }
 
     /// Extends the slot index: new slots are matched with all parts, old slots with new parts.
-    private Dependents[][] bySlot(List<Dependents> fresh) {
+    private Dependents[][] bySlot(List<Dependents> newDependents) {
+        assert Thread.holdsLock(tables);
         int known = index.bySlot.length;
         var bySlot = Arrays.copyOf(index.bySlot, tables.slots());
         for (int slot = 0; slot < bySlot.length; slot++) {
             int changed = slot;
-            var more =
-                    (slot < known ? fresh : dependentsOfParts.values())
-                            .stream()
-                                    .filter(dependents -> dependents.place.reads(changed))
-                                    .toList();
+            var additional =
+                    (slot < known ? newDependents : dependentsOfParts.values())
+                            .stream().filter(dependents -> dependents.part.reads(changed)).toList();
             if (slot >= known) {
-                bySlot[slot] = more.toArray(Dependents[]::new);
-            } else if (!more.isEmpty()) {
+                bySlot[slot] = additional.toArray(Dependents[]::new);
+            } else if (!additional.isEmpty()) {
                 bySlot[slot] =
                         ObjectArrays.concat(
-                                bySlot[slot], more.toArray(Dependents[]::new), Dependents.class);
+                                bySlot[slot],
+                                additional.toArray(Dependents[]::new),
+                                Dependents.class);
             }
         }
         return bySlot;

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.ClaimType;
@@ -11,14 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Evaluates all tuples of one claim in a state, without caching. Thread-safe.
 final class ClaimTuples {
 
     private final Tables tables;
-    private final ObservedParts places;
-    private final ClaimTable.Part claim;
+    private final ObservedParts registry;
+    private final PreparedClaim claim;
     private final @Nullable ObservedPart candidates;
     private volatile Ranges ranges = new Ranges(-1, new ObservedPart[0][]);
 
@@ -28,9 +30,9 @@ final class ClaimTuples {
     @SuppressWarnings("ArrayRecordComponent")
     private record Ranges(int kinds, ObservedPart[][] parts) {}
 
-    ClaimTuples(Tables tables, ObservedParts places, ClaimTable.Part claim) {
+    ClaimTuples(Tables tables, ObservedParts registry, PreparedClaim claim) {
         this.tables = tables;
-        this.places = places;
+        this.registry = registry;
         this.claim = claim;
         candidates = claim.candidates().orElse(null);
     }
@@ -91,15 +93,18 @@ final class ClaimTuples {
         var values = claim.evaluator().newRanges();
         for (int i = 0; i < parts.length; i++) {
             if (parts[i] != null) {
-                values[i] = values(parts[i], before, state, decoder);
+                values[i] = values(i, parts[i], before, state, decoder);
             }
         }
         return values;
     }
 
-    private static Object[] values(
-            ObservedPart[] parts, int[] before, int[] state, SlotValues decoder) {
+    private Object[] values(
+            int component, ObservedPart[] parts, int[] before, int[] state, SlotValues decoder) {
         if (parts.length > 0 && parts[0] instanceof ObservedPart.Packets) {
+            if (tables.packetBits().isBits(state)) {
+                return packetsInBitForm(component, state);
+            }
             var packets = new ArrayList<Object>();
             for (var part : parts) {
                 packets.addAll(part.values(part.view(before, state)));
@@ -113,9 +118,22 @@ final class ClaimTuples {
         return values;
     }
 
+    /// Returns the packets that a `Packet` component ranges over, in a state that stores one bit
+    /// for each packet instead of an id for each channel.
+    private Object[] packetsInBitForm(int component, int[] state) {
+        var messageType = ((Component.Packets) claim.type().components().get(component)).message();
+        var inFlight = new PacketSet();
+        tables.packetBits().load(state, inFlight);
+        return IntStream.range(0, Long.SIZE * inFlight.words())
+                .filter(number -> (inFlight.word(number / Long.SIZE) >>> number & 1) != 0)
+                .mapToObj(tables.packetNumbers()::packet)
+                .filter(packet -> messageType.isInstance(packet.message()))
+                .toArray();
+    }
+
     private ObservedPart[][] parts() {
-        var known = ranges;
-        return known.kinds == tables.kinds() ? known.parts : findParts();
+        var current = ranges;
+        return current.kinds == tables.kinds() ? current.parts : findParts();
     }
 
     private ObservedPart[][] findParts() {
@@ -123,7 +141,7 @@ final class ClaimTuples {
             var components = claim.type().components();
             var parts = new ObservedPart[components.size()][];
             for (int i : claim.evaluator().stateComponents()) {
-                parts[i] = places.of(components.get(i)).toArray(ObservedPart[]::new);
+                parts[i] = registry.of(components.get(i)).toArray(ObservedPart[]::new);
             }
             ranges = new Ranges(tables.kinds(), parts);
             return parts;

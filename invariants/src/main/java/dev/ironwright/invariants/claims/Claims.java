@@ -19,9 +19,6 @@ import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Witnessed;
-import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Mistake;
-import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +42,7 @@ public final class Claims implements InternalMonitor {
 
     private static final int MAX_GOALS = Long.SIZE;
 
-    private final ClaimTable[] all;
+    private final ClaimTable[] claimTables;
     private final ClaimTable[] constraints;
     private final List<Integer> constraintIndices;
     private final int[] invariants;
@@ -53,30 +50,31 @@ public final class Claims implements InternalMonitor {
     private final int[] stepClaims;
     private final ClaimTable allStepInvariants;
     private final Tables tables;
-    private final ObservedParts places;
-    private final StepCache contexts;
-private final boolean cachesSteps;
+    private final CacheContext cacheContext;
+    private final StepCache stepCache;
+    private final boolean cachesSteps;
     private final Map<Integer, RefinementTable> refinements = new TreeMap<>();
     private final RefinementTable[] allRefinements;
     private final ClaimTable[] goals;
     private final ClaimTable[] finals;
-    private final AtomicLong met = new AtomicLong();
+    private final AtomicLong reachedGoals = new AtomicLong();
     private List<Runnable> symmetryCheck = List.of();
 
     /// True while every expanded state satisfies all invariants, which [#nextViolation] relies on.
     private volatile boolean incremental;
 
     public Claims(Tables tables) {
-        this(tables, new ObservedParts(tables));
+        this(tables, CacheSettings.of(tables.optimizations()));
     }
 
-    Claims(Tables tables, ObservedParts places) {
+    public Claims(Tables tables, CacheSettings settings) {
         this.tables = tables;
-        this.places = places; cachesSteps = places.settings().uses(ClaimCache.STEPS);
+        cacheContext = new CacheContext(tables, settings);
+        cachesSteps = settings.uses(ClaimCache.STEPS);
         incremental = tables.optimizations().enabled();
-        all =
+        claimTables =
                 tables.instance().model().claims().stream()
-                        .map(type -> new ClaimTable(tables, places, type))
+                        .map(type -> new ClaimTable(tables, cacheContext, type))
                         .toArray(ClaimTable[]::new);
         constraints = tablesOf(Constraint.class);
         constraintIndices = indicesOf(Constraint.class).boxed().toList();
@@ -86,8 +84,8 @@ private final boolean cachesSteps;
                 IntStream.concat(indicesOf(Invariant.class), indicesOf(Witnessed.class))
                         .sorted()
                         .toArray();
-        allInvariants = together(tables, places, invariants);
-        allStepInvariants = together(tables, places, indicesOf(StepInvariant.class).toArray());
+        allInvariants = conjunctionOf(invariants);
+        allStepInvariants = conjunctionOf(indicesOf(StepInvariant.class).toArray());
         stepClaims =
                 IntStream.concat(indicesOf(StepInvariant.class), indicesOf(Refinement.class))
                         .sorted()
@@ -95,9 +93,13 @@ private final boolean cachesSteps;
         indicesOf(Refinement.class)
                 .forEach(i ->
                         refinements.put(
-                                i, new RefinementTable(tables, places.abstraction(all[i].type()))));
+                                i,
+                                new RefinementTable(
+                                        tables,
+                                        cacheContext.abstractions(),
+                                        claimTables[i].type())));
         allRefinements = refinements.values().toArray(RefinementTable[]::new);
-        contexts = new StepCache(tables, places, allStepInvariants, allRefinements);
+        stepCache = new StepCache(tables, cacheContext, allStepInvariants, allRefinements);
         if (goals.length > MAX_GOALS) {
             throw new IllegalArgumentException(
                     ("the model has %d reachability goals, but at most 64 are supported;"
@@ -106,18 +108,18 @@ private final boolean cachesSteps;
         }
     }
 
-    private ClaimTable together(Tables tables, ObservedParts places, int[] claims) {
-        return ClaimTable.together(
-                tables, places, Arrays.stream(claims).mapToObj(i -> all[i]).toList());
+    private ClaimTable conjunctionOf(int[] claims) {
+        return ClaimTable.conjunctionOf(
+                tables, cacheContext, Arrays.stream(claims).mapToObj(i -> claimTables[i]).toList());
     }
 
     private IntStream indicesOf(Class<? extends Claim> kind) {
-        return IntStream.range(0, all.length)
-                .filter(i -> kind.isAssignableFrom(all[i].type().record()));
+        return IntStream.range(0, claimTables.length)
+                .filter(i -> kind.isAssignableFrom(claimTables[i].type().record()));
     }
 
     private ClaimTable[] tablesOf(Class<? extends Claim> kind) {
-        return indicesOf(kind).mapToObj(i -> all[i]).toArray(ClaimTable[]::new);
+        return indicesOf(kind).mapToObj(i -> claimTables[i]).toArray(ClaimTable[]::new);
     }
 
     @Override
@@ -125,7 +127,7 @@ private final boolean cachesSteps;
         var exchanges = symmetry.exchanges();
         symmetryCheck =
                 Stream.concat(
-                                Stream.of(all)
+                                Stream.of(claimTables)
                                         .flatMap(ClaimTable::evaluators)
                                         .<Runnable>map(
                                                 each -> ClaimSymmetryCheck.of(each, exchanges)),
@@ -151,10 +153,10 @@ private final boolean cachesSteps;
     public boolean supportsBits() {
         var reached =
                 IntStream.range(0, goals.length)
-                        .filter(goal -> (met.get() >>> goal & 1) != 0)
+                        .filter(goal -> (reachedGoals.get() >>> goal & 1) != 0)
                         .mapToObj(goal -> goals[goal])
                         .toList();
-        return Stream.of(all)
+        return Stream.of(claimTables)
                 .filter(claim -> !claim.type().is(Temporal.class) && !reached.contains(claim))
                 .noneMatch(ClaimTable::readsContents);
     }
@@ -181,13 +183,18 @@ private final boolean cachesSteps;
                 };
         synchronized (tables) {
             return claims.mapToObj(i ->
-                            new ClaimQueries(tables, places, all[i].part(), refinement(i)).all())
+                            new ClaimQueries(
+                                            tables,
+                                            cacheContext,
+                                            claimTables[i].claim(),
+                                            refinement(i))
+                                    .all())
                     .toList();
         }
     }
 
     ClaimTable table(int claim) {
-        return all[claim];
+        return claimTables[claim];
     }
 
     @Nullable RefinementTable refinement(int claim) {
@@ -213,7 +220,7 @@ private final boolean cachesSteps;
     public boolean breaks(int claim, Arrival state) {
         var before = state.before();
         if (Arrays.binarySearch(stepClaims, claim) < 0) {
-            return !all[claim].holds(state);
+            return !claimTables[claim].holdsIfHeldBefore(state);
         }
         return before == null
                 ? tables.leadIn().isEmpty()
@@ -224,7 +231,7 @@ private final boolean cachesSteps;
     @Override
     public boolean admits(Arrival state) {
         for (var constraint : constraints) {
-            if (!constraint.holds(state)) {
+            if (!constraint.holdsIfHeldBefore(state)) {
                 return false;
             }
         }
@@ -233,47 +240,52 @@ private final boolean cachesSteps;
 
     @Override
     public int violation(Arrival state) {
-        int broken = stateViolation(state);
+        int violated = stateViolation(state);
         boolean checkInitial = state.before() == null && tables.leadIn().isEmpty();
-        return broken == NONE && checkInitial ? firstInitialViolation(state.state()) : broken;
+        return violated == NONE && checkInitial ? firstInitialViolation(state.state()) : violated;
     }
 
     @Override
     public int nextViolation(Arrival state) {
         var before = Objects.requireNonNull(state.before());
-        return incremental && allInvariants.stillHolds(state, before) ? NONE : violation(state);
+        return incremental && allInvariants.holdsIfCheckedBefore(state, before)
+                ? NONE
+                : violation(state);
     }
 
     /// Returns the first invariant that a state violates, or [#NONE].
     public int stateViolation(Arrival state) {
-        if (allInvariants.holds(state)) {
+        if (allInvariants.holdsIfHeldBefore(state)) {
             return NONE;
         }
         incremental = false;
-        return first(invariants, claim -> all[claim].allHold(state.state(), state.state()));
+        return firstViolated(
+                invariants,
+                claim -> claimTables[claim].holdsFromScratch(state.state(), state.state()));
     }
 
     /// Checks the invariants with a time limit, which does not apply to identifying a violated
     /// one.
     ///
     /// @throws SlowClaimException if the limit is exceeded
-    public int stateViolation(Arrival state, Duration most) {
-        return allInvariants.holds(state, most) ? NONE : stateViolation(state);
+    public int stateViolation(Arrival state, Duration timeLimit) {
+        return allInvariants.holdsIfHeldBefore(state, timeLimit) ? NONE : stateViolation(state);
     }
 
     /// Equivalent to [#stateViolation], but bypasses all caches.
-    int stateViolationAskingAll(int[] state) {
+    public int uncachedStateViolation(int[] state) {
         return Arrays.stream(invariants)
-                .filter(claim -> !all[claim].holdsUncached(state))
+                .filter(claim -> !claimTables[claim].holdsWithoutCache(state))
                 .findFirst()
                 .orElse(NONE);
     }
 
     /// Returns all invariants that a state violates.
     public IntStream broken(int[] state) {
-        return allInvariants.allHold(state, state)
+        return allInvariants.holdsFromScratch(state, state)
                 ? IntStream.empty()
-                : Arrays.stream(invariants).filter(claim -> !all[claim].allHold(state, state));
+                : Arrays.stream(invariants)
+                        .filter(claim -> !claimTables[claim].holdsFromScratch(state, state));
     }
 
     /// Returns all step invariants and refinements that a step violates.
@@ -292,26 +304,27 @@ private final boolean cachesSteps;
     /// Returns the names of the goals that a state satisfies.
     public List<String> metBy(int[] state) {
         return Stream.of(goals)
-                .filter(goal -> goal.met(Arrival.at(state)))
+                .filter(goal -> goal.isReachedIn(Arrival.at(state)))
                 .map(goal -> goal.type().name())
                 .toList();
     }
 
     /// Returns the first violated claim, given that the conjunction of the claims is false.
-    private int first(int[] claims, IntPredicate right) {
+    private int firstViolated(int[] claims, IntPredicate holds) {
         return Arrays.stream(claims)
-                .filter(claim -> !right.test(claim))
+                .filter(claim -> !holds.test(claim))
                 .findFirst()
-                .orElseThrow(() -> nondeterministicClaim(firstEverFailed(claims)));
+                .orElseThrow(() -> firstEverFailed(claims).nondeterminismError());
     }
 
-    private ClaimType firstEverFailed(int[] claims) {
+    private ClaimEvaluator firstEverFailed(int[] claims) {
         return Arrays.stream(claims)
-                .mapToObj(claim -> all[claim])
+                .mapToObj(claim -> claimTables[claim])
                 .filter(ClaimTable::failed)
                 .findFirst()
                 .orElseThrow()
-                .type();
+                .claim()
+                .evaluator();
     }
 
     private int firstInitialViolation(int[] initial) {
@@ -331,46 +344,49 @@ private final boolean cachesSteps;
     @Override
     public int stepViolation(Arrival step) {
         var before = Objects.requireNonNull(step.before());
-        boolean right =
-                allStepInvariants.allHold(before, step.state())
+        boolean holds =
+                allStepInvariants.holdsFromScratch(before, step.state())
                         && RefinementTable.allAllow(allRefinements, step);
-        return right ? NONE : first(stepClaims, claim -> holdsForStep(claim, step, before));
+        return holds ? NONE : firstViolated(stepClaims, claim -> holdsForStep(claim, step, before));
     }
 
     @Override
     public boolean allowsStuttering(int context, int[] state) {
         return context == NONE
                 ? tables.optimizations().enabled() && allStepInvariants.holdsWhenStuttering(state)
-                : contexts.holdsWhenStuttering(context, state);
+                : stepCache.holdsWhenStuttering(context, state);
     }
 
     @Override
     public int changeViolation(Arrival step) {
-        boolean right =
-                allStepInvariants.stillHolds(step, Objects.requireNonNull(step.before()))
+        if (CacheAudit.ENABLED && stepCache.auditIfWithheld(step)) {
+            return NONE;
+        }
+        boolean holds =
+                allStepInvariants.holdsIfCheckedBefore(step, Objects.requireNonNull(step.before()))
                         && RefinementTable.allAllow(allRefinements, step);
-        return right ? NONE : stepViolation(step);
+        return holds ? NONE : stepViolation(step);
     }
 
     @Override
     public int stepContext(int[] state) {
-        return cachesSteps ? contexts.of(state) : NONE;
+        return cachesSteps ? stepCache.contextOf(state) : NONE;
     }
 
     @Override
     public long[] rightEvents(int context) {
-        return contexts.knownToHold(context);
+        return stepCache.knownToHold(context);
     }
 
     @Override
     public void right(int context, int event) {
-        contexts.recordPass(context, event);
+        stepCache.recordPass(context, event);
     }
 
     private boolean holdsForStep(int claim, Arrival step, int[] before) {
         var refinement = refinements.get(claim);
         return refinement == null
-                ? all[claim].allHold(before, step.state())
+                ? claimTables[claim].holdsFromScratch(before, step.state())
                 : refinement.allows(step);
     }
 
@@ -380,33 +396,33 @@ private final boolean cachesSteps;
         if (open == 0) {
             return 0;
         }
-        long now = 0;
+        long reached = 0;
         for (int goal = 0; goal < goals.length; goal++) {
             boolean isOpen = (open & 1L << goal) != 0;
-            if (isOpen && goals[goal].met(state)) {
-                now |= 1L << goal;
+            if (isOpen && goals[goal].isReachedIn(state)) {
+                reached |= 1L << goal;
             }
         }
-        recordGoals(now);
-        return now;
+        recordGoals(reached);
+        return reached;
     }
 
     /// Marks the goals in a bit set as reached.
     void recordGoals(long reached) {
         if (reached != 0) {
-            met.accumulateAndGet(reached, (sofar, found) -> sofar | found);
+            reachedGoals.accumulateAndGet(reached, (previous, found) -> previous | found);
         }
     }
 
     @Override
     public boolean meets(int goal, Arrival state) {
-        return goals[goal].met(state);
+        return goals[goal].isReachedIn(state);
     }
 
     /// Returns the goals that have not been reached, as a bit set.
     long openGoals() {
-        long every = goals.length == MAX_GOALS ? -1L : (1L << goals.length) - 1;
-        return every & ~met.get();
+        long allGoals = goals.length == MAX_GOALS ? -1L : (1L << goals.length) - 1;
+        return allGoals & ~reachedGoals.get();
     }
 
     @Override
@@ -417,7 +433,7 @@ private final boolean cachesSteps;
     @Override
     public boolean isFinal(int[] state) {
         for (var each : finals) {
-            if (each.allHold(state, state)) {
+            if (each.holdsFromScratch(state, state)) {
                 return true;
             }
         }
@@ -426,7 +442,7 @@ private final boolean cachesSteps;
 
     @Override
     public Optional<AbstractRun> specificationRun(int claim, List<int[]> states) {
-        return Optional.ofNullable(refinements.get(claim)).map(it -> it.run(states));
+        return Optional.ofNullable(refinements.get(claim)).map(it -> it.abstractRun(states));
     }
 
     @Override
@@ -435,45 +451,35 @@ private final boolean cachesSteps;
         if (refinement != null) {
             return refinement.claim(after);
         }
-        return all[claim]
+        return claimTables[claim]
                 .failure(before == null ? after : before, after)
-                .orElseThrow(() -> nondeterministicClaim(all[claim].type()));
+                .orElseThrow(() -> claimTables[claim].claim().evaluator().nondeterminismError());
     }
 
     /// Returns all tuples that violate a claim.
     public List<FalseTuple> failures(int claim, int[] before, int[] after) {
         return refinements.containsKey(claim)
                 ? List.of(new FalseTuple(failure(claim, before, after), List.of()))
-                : all[claim].failures(before, after);
+                : claimTables[claim].failures(before, after);
     }
 
     /// Runs a method of a claim, converting exceptions into model errors.
     public <T> T answer(int claim, Claim tuple, String method, Supplier<T> code) {
-        return all[claim].answer(tuple, method, code);
-    }
-
-    private static MistakeException nondeterministicClaim(ClaimType type) {
-        return new Mistake(
-                        Mistake.Kind.UNSTABLE,
-                        Mistake.Site.of(type.record()),
-                        "a claim returned different results for the same values: " + type.name(),
-                        "Make the claim deterministic: do not use clocks, randomness"
-                                + " or static variables, and do not modify the state.")
-                .asException();
+        return claimTables[claim].invoke(tuple, method, code);
     }
 
     @Override
     public long[] tuples() {
-        return IntStream.range(0, all.length)
+        return IntStream.range(0, claimTables.length)
                 .mapToLong(i ->
                         refinements.containsKey(i)
                                 ? refinements.get(i).evaluations()
-                                : all[i].tuples())
+                                : claimTables[i].tuples())
                 .toArray();
     }
 
     @Override
     public List<Map<String, Long>> premises() {
-        return Arrays.stream(all).map(ClaimTable::premises).toList();
+        return Arrays.stream(claimTables).map(ClaimTable::premises).toList();
     }
 }

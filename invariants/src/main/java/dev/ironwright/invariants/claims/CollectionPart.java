@@ -2,7 +2,6 @@ package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.ids.TupleMap;
 import dev.ironwright.explorer.tables.SlotValues;
-import dev.ironwright.protocols.Part;
 
 import java.util.List;
 import java.util.Map;
@@ -11,61 +10,61 @@ import java.util.function.Function;
 
 /// Presents all hosts of a role, or all packets of a type, to a claim as a single collection.
 ///
-/// @param parts the source of the elements
-/// @param together builds the collection
-/// @param latest a cache of recently built collections
+/// @param source the source of the elements
+/// @param collector builds the collection
+/// @param recent a cache of recently built collections
 record CollectionPart(
-        ObservedPart parts, Function<List<?>, Object> together, Map<Integer, Object> latest)
+        ObservedPart source, Function<List<?>, Object> collector, Map<Integer, Object> recent)
         implements ObservedPart {
 
     private static final int CACHE_SIZE = 1 << 10;
 
-    CollectionPart(ObservedPart parts, Function<List<?>, Object> together) {
-        this(parts, together, new ConcurrentHashMap<>());
+    CollectionPart(ObservedPart source, Function<List<?>, Object> collector) {
+        this(source, collector, new ConcurrentHashMap<>());
     }
 
     @Override
     public int view(int[] before, int[] state) {
-        return parts.view(before, state);
+        return source.view(before, state);
     }
 
     @Override
     public Object value(int element) {
-        var known = latest.get(element);
-        if (known != null) {
-            return known;
+        var cached = recent.get(element);
+        if (cached != null) {
+            return cached;
         }
-        if (latest.size() >= CACHE_SIZE) {
-            latest.clear();
+        if (recent.size() >= CACHE_SIZE) {
+            recent.clear();
         }
-        var value = together.apply(parts.values(element));
-        latest.put(element, value);
+        var value = collector.apply(source.values(element));
+        recent.put(element, value);
         return value;
     }
 
     @Override
-    public Object valueIn(int[] before, int[] state, SlotValues slots) {
-        return together.apply((List<?>) parts.valueIn(before, state, slots));
+    public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+        return collector.apply((List<?>) source.valueIn(before, state, decoder));
     }
 
     @Override
     public void addKey(int[] state, TupleMap.Key into) {
-        parts.addKey(state, into);
+        source.addKey(state, into);
     }
 
     @Override
-    public boolean keeps(int slot, int[] before, int[] state) {
-        return parts.keeps(slot, before, state);
+    public boolean ignoresChange(int slot, int[] before, int[] state) {
+        return source.ignoresChange(slot, before, state);
     }
 
     @Override
     public boolean reads(int slot) {
-        return parts.reads(slot);
+        return source.reads(slot);
     }
 
     @Override
-    public List<Part> madeOf() {
-        return parts.madeOf();
+    public List<SlotRef> slots() {
+        return source.slots();
     }
 
     /// Compares by identity, because instances are unique and contain mutable caches.

@@ -63,20 +63,20 @@ final class DirectClaims implements DefaultMonitor {
         /// Checks a state, given that the claim held in its predecessor.
         boolean holds(Arrival state) {
             return direct
-                    ? !isAffected(state) || allHold(state.state(), state.state())
-                    : table.holds(state);
+                    ? !isAffected(state) || holdsFromScratch(state.state(), state.state())
+                    : table.holdsIfHeldBefore(state);
         }
 
         boolean holdsForStep(Arrival step) {
             return refinement != null
                     ? refinement.allows(step, values)
-                    : allHold(Objects.requireNonNull(step.before()), step.state());
+                    : holdsFromScratch(Objects.requireNonNull(step.before()), step.state());
         }
 
-        boolean allHold(int[] before, int[] state) {
+        boolean holdsFromScratch(int[] before, int[] state) {
             return direct
                     ? table.uncached().holds(before, state, values)
-                    : table.allHold(before, state);
+                    : table.holdsFromScratch(before, state);
         }
 
         private boolean isAffected(Arrival state) {
@@ -94,19 +94,21 @@ final class DirectClaims implements DefaultMonitor {
         this.values = values;
         var types = tables.instance().model().claims();
         byIndex = new Check[types.size()];
-        constraints = checks(tables, type -> type.is(Constraint.class));
-        invariants = checks(tables, type -> type.is(Invariant.class) || type.is(Witnessed.class));
+        constraints = createChecks(tables, type -> type.is(Constraint.class));
+        invariants =
+                createChecks(tables, type -> type.is(Invariant.class) || type.is(Witnessed.class));
         stepClaims =
-                checks(tables, type -> type.is(StepInvariant.class) || type.is(Refinement.class));
-        goals = checks(tables, type -> type.is(Reachable.class));
-        finals = checks(tables, type -> type.is(Final.class));
+                createChecks(
+                        tables, type -> type.is(StepInvariant.class) || type.is(Refinement.class));
+        goals = createChecks(tables, type -> type.is(Reachable.class));
+        finals = createChecks(tables, type -> type.is(Final.class));
     }
 
-    private Check[] checks(Tables tables, Predicate<ClaimType> wanted) {
+    private Check[] createChecks(Tables tables, Predicate<ClaimType> filter) {
         var types = tables.instance().model().claims();
         var found =
                 IntStream.range(0, types.size())
-                        .filter(i -> wanted.test(types.get(i)))
+                        .filter(i -> filter.test(types.get(i)))
                         .mapToObj(i -> new Check(i, tables.firstChannelSlot()))
                         .toArray(Check[]::new);
         Stream.of(found).forEach(check -> byIndex[check.index] = check);
@@ -172,15 +174,15 @@ final class DirectClaims implements DefaultMonitor {
 
     @Override
     public long goals(Arrival state) {
-        long met = 0;
+        long reached = 0;
         for (long open = claims.openGoals(); open != 0; open &= open - 1) {
-            met |=
+            reached |=
                     goals[Long.numberOfTrailingZeros(open)].holds(state)
                             ? 0
                             : Long.lowestOneBit(open);
         }
-        claims.recordGoals(met);
-        return met;
+        claims.recordGoals(reached);
+        return reached;
     }
 
     @Override
@@ -190,6 +192,6 @@ final class DirectClaims implements DefaultMonitor {
 
     @Override
     public boolean isFinal(int[] state) {
-        return Stream.of(finals).anyMatch(check -> check.allHold(state, state));
+        return Stream.of(finals).anyMatch(check -> check.holdsFromScratch(state, state));
     }
 }

@@ -24,66 +24,70 @@ final class FieldDifferences {
         return List.copyOf(differences.found);
     }
 
-    private void compare(String path, Object allowed, Object other) {
-        if (Objects.equals(allowed, other)) {
+    private void compare(String path, Object allowed, Object actual) {
+        if (Objects.equals(allowed, actual)) {
             return;
         }
-        if (allowed instanceof Record one
-                && other instanceof Record two
-                && one.getClass() == two.getClass()) {
-            fields(path, one, two);
-        } else if (allowed instanceof Map<?, ?> one && other instanceof Map<?, ?> two) {
-            entries(path, one, two);
-        } else if (allowed instanceof List<?> one && other instanceof List<?> two) {
-            elements(path, one, two);
-        } else if (allowed instanceof Set<?> one && other instanceof Set<?> two) {
-            found.add(new Difference(path, only(one, two), only(two, one)));
+        if (allowed instanceof Record first
+                && actual instanceof Record second
+                && first.getClass() == second.getClass()) {
+            compareFields(path, first, second);
+        } else if (allowed instanceof Map<?, ?> first && actual instanceof Map<?, ?> second) {
+            compareEntries(path, first, second);
+        } else if (allowed instanceof List<?> first && actual instanceof List<?> second) {
+            compareElements(path, first, second);
+        } else if (allowed instanceof Set<?> first && actual instanceof Set<?> second) {
+            found.add(
+                    new Difference(
+                            path,
+                            describeExtraElements(first, second),
+                            describeExtraElements(second, first)));
         } else {
-            found.add(new Difference(path, String.valueOf(allowed), String.valueOf(other)));
+            found.add(new Difference(path, String.valueOf(allowed), String.valueOf(actual)));
         }
     }
 
-    private void fields(String path, Record one, Record two) {
-        for (var component : Records.components(one.getClass())) {
+    private void compareFields(String path, Record first, Record second) {
+        for (var component : Records.components(first.getClass())) {
             compare(
-                    inside(path, component.getName()),
-                    Records.get(component, one),
-                    Records.get(component, two));
+                    childPath(path, component.getName()),
+                    Records.get(component, first),
+                    Records.get(component, second));
         }
     }
 
-    private void entries(String path, Map<?, ?> one, Map<?, ?> two) {
-        var keys = new LinkedHashSet<Object>(one.keySet());
-        keys.addAll(two.keySet());
+    private void compareEntries(String path, Map<?, ?> first, Map<?, ?> second) {
+        var keys = new LinkedHashSet<Object>(first.keySet());
+        keys.addAll(second.keySet());
         for (var key : keys) {
             compare(
                     path + "[" + key + "]",
-                    one.containsKey(key) ? one.get(key) : "nothing",
-                    two.containsKey(key) ? two.get(key) : "nothing");
+                    first.containsKey(key) ? first.get(key) : "nothing",
+                    second.containsKey(key) ? second.get(key) : "nothing");
         }
     }
 
-    private void elements(String path, List<?> one, List<?> two) {
-        int both = Math.min(one.size(), two.size());
-        for (int i = 0; i < both; i++) {
-            compare(path + "[" + i + "]", one.get(i), two.get(i));
+    private void compareElements(String path, List<?> first, List<?> second) {
+        int commonLength = Math.min(first.size(), second.size());
+        for (int i = 0; i < commonLength; i++) {
+            compare(path + "[" + i + "]", first.get(i), second.get(i));
         }
-        if (one.size() != two.size()) {
+        if (first.size() != second.size()) {
             found.add(
                     new Difference(
-                            path + "[" + both + "…]",
-                            one.subList(both, one.size()).toString(),
-                            two.subList(both, two.size()).toString()));
+                            path + "[" + commonLength + "…]",
+                            first.subList(commonLength, first.size()).toString(),
+                            second.subList(commonLength, second.size()).toString()));
         }
     }
 
     /// Describes the elements that are only in the first collection.
-    private static String only(Collection<?> one, Collection<?> two) {
-        var only = one.stream().filter(element -> !two.contains(element)).toList();
-        return only.isEmpty() ? "nothing more" : "also " + only;
+    private static String describeExtraElements(Collection<?> first, Collection<?> second) {
+        var extra = first.stream().filter(element -> !second.contains(element)).toList();
+        return extra.isEmpty() ? "nothing more" : "also " + extra;
     }
 
-    private static String inside(String path, String name) {
+    private static String childPath(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
 }

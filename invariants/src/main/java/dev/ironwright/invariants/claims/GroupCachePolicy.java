@@ -17,13 +17,13 @@ import java.util.stream.IntStream;
 final class GroupCachePolicy {
 
     /// The number of evaluations after which read tracking is kept or abandoned.
-    private static final int TRIAL = 1 << 11;
+    private static final int TRIAL_EVALUATIONS = 1 << 11;
 
     /// The ratio of lookups to evaluations above which the cache counts as effective.
     private static final int GOOD_HIT_RATIO = 64;
 
     /// Claims over two values are cheaper to evaluate for up to this many pairs than to track.
-    private static final int FEW_PAIRS = 1 << 18;
+    private static final int MAX_UNTRACKED_PAIRS = 1 << 18;
 
     /// The ratio below which evaluating without the cache, and so without the lock, is faster.
     private static final int MIN_HIT_RATIO = 4;
@@ -35,19 +35,19 @@ final class GroupCachePolicy {
     private static final int MAX_STATE_WIDTH = 1 << 12;
 
     private final Tables tables;
-    private final List<ObservedPart> places;
+    private final List<ObservedPart> parts;
     private final GroupTuples tuples;
-    private final ObservedParts source;
-    private final List<Evaluation> evaluated = new ArrayList<>();
-    private @Nullable GroupReadTracker reading;
-    private boolean unreadable;
-    private final boolean aboutSteps;
+    private final CacheContext context;
+    private final List<Evaluation> evaluationsToReplay = new ArrayList<>();
+    private @Nullable GroupReadTracker activeTracker;
+    private boolean trackingRuledOut;
+    private final boolean readsPredecessor;
 
     /// The slots of the two values that the claims read; empty if they read more.
-    private final int[] pair;
+    private final int[] pairSlots;
 
     /// The number of cache misses at which read tracking is considered next.
-    private int many;
+    private int trackingThreshold;
 
     /// The number of leading slots of a state that the claims can read.
     private final int slotsRead;
@@ -55,63 +55,68 @@ final class GroupCachePolicy {
     private volatile boolean counting;
     private int evaluations;
     private int lookups;
-    private final HitRate hits;
-    private volatile GroupResultCache verdicts;
+    private final HitRate hitRate;
+    private volatile GroupResultCache cache;
 
     /// The arguments and result of a claim evaluation, retained for replay with read tracking.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Evaluation(int place, int element, int[] before, int[] state, boolean holds) {}
+    private record Evaluation(
+            int partIndex, int element, int[] before, int[] state, boolean holds) {}
 
-    /// @param places the observed parts, followed by the source of witness candidates
-    /// @param source the registry that created the parts
+    /// @param parts the observed parts, followed by the source of witness candidates
+
     GroupCachePolicy(
-            Tables tables, List<ObservedPart> places, GroupTuples tuples, ObservedParts source) {
+            Tables tables, List<ObservedPart> parts, GroupTuples tuples, CacheContext context) {
         this.tables = tables;
-        this.places = places;
+        this.parts = parts;
         this.tuples = tuples;
-        this.source = source;
-        hits = new HitRate(tables.optimizations(), MIN_HIT_RATIO);
-        aboutSteps = places.stream().anyMatch(ChangedPart.class::isInstance);
-        unreadable =
-                !source.settings().uses(ClaimCache.READ_TRACKING) || tables.width() > MAX_STATE_WIDTH
-                        || places.stream().mapToInt(GroupCachePolicy::values).sum() < 2;
-        boolean readsChannels = places.stream().anyMatch(part -> part.madeOf().isEmpty());
+        this.context = context;
+        hitRate = new HitRate(tables.optimizations(), MIN_HIT_RATIO);
+        readsPredecessor = parts.stream().anyMatch(ChangedPart.class::isInstance);
+        trackingRuledOut =
+                !context.settings().uses(ClaimCache.READ_TRACKING)
+                        || tables.width() > MAX_STATE_WIDTH
+                        || parts.stream().mapToInt(GroupCachePolicy::values).sum() < 2;
+        boolean readsChannels = parts.stream().anyMatch(part -> part.slots().isEmpty());
         var slots =
-                places.stream()
-                        .flatMap(part -> part.madeOf().stream())
-                        .mapToInt(ObservedPart.Part::slot)
+                parts.stream()
+                        .flatMap(part -> part.slots().stream())
+                        .mapToInt(ObservedPart.SlotRef::slot)
                         .toArray();
         boolean isPair =
                 !readsChannels
                         && slots.length == 2
                         && IntStream.of(slots).allMatch(slot -> slot <= tables.ghostSlot());
-        many = source.settings().trackingThreshold();
-        pair = isPair && many == CacheSettings.DEFAULT_TRACKING_THRESHOLD ? slots : new int[0];
+        trackingThreshold = context.settings().trackingThreshold();
+        pairSlots =
+                isPair && trackingThreshold == CacheSettings.DEFAULT_TRACKING_THRESHOLD
+                        ? slots
+                        : new int[0];
         slotsRead = readsChannels ? tables.width() : tables.firstChannelSlot();
-        verdicts = byViews();
+        cache = newCacheByValues();
     }
 
     private static int values(ObservedPart part) {
-        return Math.max(1, part.madeOf().size());
+        return Math.max(1, part.slots().size());
     }
 
-    private GroupResultCache byViews() {
+    private GroupResultCache newCacheByValues() {
         return new GroupResultCache(
-                tables, places.stream().<ClaimCacheKey>map(ClaimCacheKey.Everything::new).toList());
+                tables, parts.stream().<ClaimCacheKey>map(ClaimCacheKey.ByValue::new).toList());
     }
 
-    GroupResultCache verdicts() {
-        return verdicts;
+    GroupResultCache cache() {
+        return cache;
     }
 
     /// Returns true if the cache is keyed by the fields that claims read.
     boolean tracksReads() {
-        return reading != null;
+        return activeTracker != null;
     }
 
     /// Counts a cache lookup. Not synchronized, because an approximate count is sufficient.
     void countLookup() {
-        hits.countLookup();
+        hitRate.countLookup();
         if (counting) {
             lookups++;
         }
@@ -119,7 +124,7 @@ final class GroupCachePolicy {
 
     /// Returns true if the cache misses too often, and read tracking does not help.
     boolean isUseless() {
-        return hits.isLow();
+        return hitRate.isLow();
     }
 
     private void startCounting() {
@@ -128,87 +133,93 @@ final class GroupCachePolicy {
         counting = true;
     }
 
-    /// Records an evaluation after a cache miss. Callers must hold the lock on the tables.
-    void recordEvaluation(int place, int element, int[] before, int[] state, boolean holds) {
+    /// Records an evaluation after a cache miss.
+    void recordEvaluation(int partIndex, int element, int[] before, int[] state, boolean holds) {
+        assert Thread.holdsLock(tables);
         evaluations++;
-        if (reading != null) {
-            reviewTracking(reading);
-        } else if (!unreadable) {
-            var now = Arrays.copyOf(state, slotsRead);
-            evaluated.add(
+        if (activeTracker != null) {
+            reviewTracking(activeTracker);
+        } else if (!trackingRuledOut) {
+            var stateCopy = Arrays.copyOf(state, slotsRead);
+            evaluationsToReplay.add(
                     new Evaluation(
-                            place,
+                            partIndex,
                             element,
-                            aboutSteps ? Arrays.copyOf(before, slotsRead) : now,
-                            now,
+                            readsPredecessor ? Arrays.copyOf(before, slotsRead) : stateCopy,
+                            stateCopy,
                             holds));
-            if (evaluated.size() == many / 2 && hasFewPairs()) {
-                many *= 2;
-            } else if (evaluated.size() == many / 2) {
+            if (evaluationsToReplay.size() == trackingThreshold / 2 && hasFewPairs()) {
+                trackingThreshold *= 2;
+            } else if (evaluationsToReplay.size() == trackingThreshold / 2) {
                 startCounting();
-            } else if (evaluated.size() >= many) {
+            } else if (evaluationsToReplay.size() >= trackingThreshold) {
                 startTrackingIfUseful();
             }
         } else if (!tuples.hasListener()) {
-            hits.countMiss();
+            hitRate.countMiss();
         }
-        if (verdicts.size() >= tables.optimizations().threshold(MAX_ENTRIES, 32)) {
-            verdicts = new GroupResultCache(tables, verdicts.keys());
+        if (cache.size() >= tables.optimizations().threshold(MAX_ENTRIES, 32)) {
+            cache = new GroupResultCache(tables, cache.keys());
         }
     }
 
     private boolean hasFewPairs() {
-        return pair.length == 2
-                && (long) tables.values(pair[0]).size() * tables.values(pair[1]).size()
-                        <= FEW_PAIRS;
+        return pairSlots.length == 2
+                && (long) tables.values(pairSlots[0]).size() * tables.values(pairSlots[1]).size()
+                        <= MAX_UNTRACKED_PAIRS;
     }
 
     /// Starts read tracking, unless the cache is effective or symmetry validation needs all
     /// tuples.
     private void startTrackingIfUseful() {
         counting = false;
-        unreadable =
+        trackingRuledOut =
                 tuples.hasListener()
                         || lookups > GOOD_HIT_RATIO * evaluations
                                 && !tables.optimizations().isEager();
-        if (!unreadable) {
-            var reader = new GroupReadTracker(tables, source.readClaims(), places);
-            for (var it : evaluated) {
+        if (!trackingRuledOut) {
+            var tracker = new GroupReadTracker(tables, context.instrumentedClaims(), parts);
+            for (var it : evaluationsToReplay) {
                 boolean holds =
                         tuples.replayWithTracking(
-                                reader, it.place, it.element, it.before, it.state);
-                reader.expect(holds == it.holds);
+                                tracker, it.partIndex, it.element, it.before, it.state);
+                tracker.abandonUnless(holds == it.holds);
             }
-            reading = reader;
-            if (reader.isPossible()) {
-                replaceCache(new GroupResultCache(tables, reader.keys()));
+            activeTracker = tracker;
+            if (tracker.isUsable()) {
+                replaceCache(new GroupResultCache(tables, tracker.keys()));
             }
             startCounting();
-            reviewTracking(reader);
+            reviewTracking(tracker);
         }
-        evaluated.clear();
+        evaluationsToReplay.clear();
     }
 
     /// Clears the cache if its keys omit a newly read field, and stops tracking if it does not
     /// help.
-    private void reviewTracking(GroupReadTracker now) {
-        if (counting && evaluations == tables.optimizations().threshold(TRIAL, 64)) {
+    private void reviewTracking(GroupReadTracker tracker) {
+        if (counting && evaluations == tables.optimizations().threshold(TRIAL_EVALUATIONS, 64)) {
             counting = false;
-            unreadable = lookups < GOOD_HIT_RATIO / 2 * evaluations;
+            trackingRuledOut = lookups < GOOD_HIT_RATIO / 2 * evaluations;
         }
-        if (unreadable || !now.isPossible()) {
-            unreadable = true;
+        if (trackingRuledOut || !tracker.isUsable()) {
+            trackingRuledOut = true;
             counting = false;
-            reading = null;
+            activeTracker = null;
             tuples.stopTracking();
-            replaceCache(byViews());
-        } else if (!now.isCoveredBy(verdicts.keys())) {
-            replaceCache(new GroupResultCache(tables, now.keys()));
+            replaceCache(newCacheByValues());
+        } else if (!tracker.isCoveredBy(cache.keys())) {
+            replaceCache(new GroupResultCache(tables, tracker.keys()));
         }
+        assert activeTracker == null
+                        ? !cache.keyedByReads()
+                        : activeTracker.isCoveredBy(cache.keys())
+                : "the cache keys omit a field that a claim has read";
     }
 
     private void replaceCache(GroupResultCache next) {
-        verdicts = next;
-        source.keysChanged();
+        assert Thread.holdsLock(tables);
+        cache = next;
+        context.keysChanged();
     }
 }

@@ -18,168 +18,175 @@ import java.util.stream.IntStream;
 /// Records which fields the claims of a [ClaimGroup] read, by repeating each evaluation on
 /// instrumented copies of the model's classes.
 ///
-/// Claims are pure, so values that agree in those fields give the same result. Callers must
-/// hold the lock on the tables.
+/// Claims are pure, so values that agree in those fields give the same result.
 final class GroupReadTracker {
 
     private final Tables tables;
     private final InstrumentedClaims claims;
-    private final ReadTracker readings;
-    private final List<PartReads> places = new ArrayList<>();
-    private boolean possible = true;
+    private final ReadTracker readTracker;
+    private final List<PartReads> partReads = new ArrayList<>();
+    private boolean usable = true;
 
     /// The fields read so far from one part of the state.
     private static final class PartReads {
         final ObservedPart part;
 
         /// The index under which [ReadTracker] tracks the first value of this part.
-        final int first;
+        final int firstIndex;
 
-        final List<ReadSet> read = new ArrayList<>();
+        final List<ReadSet> readSets = new ArrayList<>();
         boolean compared;
 
-        PartReads(ObservedPart part, int first, ReadTracker readings) {
+        PartReads(ObservedPart part, int firstIndex, ReadTracker readTracker) {
             this.part = part;
-            this.first = first;
-            part.madeOf().forEach(_ -> read.add(readings.nothing()));
+            this.firstIndex = firstIndex;
+            part.slots().forEach(_ -> readSets.add(readTracker.nothing()));
         }
     }
 
-    /// @param places the observed parts, followed by the source of witness candidates
-    GroupReadTracker(Tables tables, InstrumentedClaims claims, List<ObservedPart> places) {
+    /// @param partReads the observed parts, followed by the source of witness candidates
+    GroupReadTracker(Tables tables, InstrumentedClaims claims, List<ObservedPart> partReads) {
         this.tables = tables;
         this.claims = claims;
-        readings = claims.readings();
-        int first = 0;
-        for (var part : places) {
-            this.places.add(new PartReads(part, first, readings));
-            first += part.madeOf().size();
+        readTracker = claims.readTracker();
+        int firstIndex = 0;
+        for (var part : partReads) {
+            this.partReads.add(new PartReads(part, firstIndex, readTracker));
+            firstIndex += part.slots().size();
         }
     }
 
     /// Returns false if read tracking has failed for any claim.
-    boolean isPossible() {
-        return possible;
+    boolean isUsable() {
+        return usable;
     }
 
     /// Returns true if the instrumented claim fails for some tuple of these values.
     ///
-    /// @param placeOf the index of the part that each state-dependent component ranges over
+    /// @param partOfComponent the index of the part that each state-dependent component ranges over
     boolean fails(
             ClaimEvaluator evaluator,
-            ImmutableIntArray placeOf,
+            ImmutableIntArray partOfComponent,
             List<List<?>> values,
             List<?> candidates) {
-        return record(
-                placeOf,
+        return runTracked(
+                partOfComponent,
                 values,
                 copies -> {
-                    var chosen =
+                    var witnesses =
                             candidates.isEmpty()
                                     ? candidates
-                                    : watched(candidates, places.getLast());
-                    return claims.copyOf(evaluator).firstFailure(copies, chosen).isPresent();
+                                    : trackedCopy(candidates, partReads.getLast());
+                    return claims.copyOf(evaluator).firstFailure(copies, witnesses).isPresent();
                 });
     }
 
     /// Records the reads of a refinement's abstraction function, including the records that
     /// become part of its result.
-    void abstracts(ClaimEvaluator evaluator, List<List<?>> values) {
+    void recordAbstractionReads(Abstraction abstraction, int[] state) {
+        var evaluator = abstraction.evaluator();
+        var values = ObservedPart.valuesIn(abstraction.parts(), state, state, tables);
         var _ =
-                record(
+                runTracked(
                         ImmutableIntArray.copyOf(IntStream.range(0, values.size())),
                         values,
                         copies -> {
                             var copy = claims.copyOf(evaluator);
-                            var refinement = (Refinement<?>) copy.only(copies);
-                            readings.readEntirely(
+                            var refinement = (Refinement<?>) copy.instantiateOnlyTuple(copies);
+                            readTracker.readEntirely(
                                     copy.answer(
                                             refinement, "abstraction", refinement::abstraction));
                             return true;
                         });
     }
 
-    private boolean record(
-            ImmutableIntArray placeOf, List<List<?>> values, Predicate<List<List<?>>> code) {
-        if (!possible) {
+    private boolean runTracked(
+            ImmutableIntArray partOfComponent,
+            List<List<?>> values,
+            Predicate<List<List<?>>> code) {
+        assert Thread.holdsLock(tables);
+        if (!usable) {
             return false;
         }
         try {
-            readings.begin();
+            readTracker.begin();
             var copies = new ArrayList<List<?>>();
             for (int i = 0; i < values.size(); i++) {
-                copies.add(watched(values.get(i), places.get(placeOf.get(i))));
+                copies.add(trackedCopy(values.get(i), partReads.get(partOfComponent.get(i))));
             }
             boolean result = code.test(copies);
-            places.forEach(this::collectReads);
-            expect(readings.isComplete());
+            partReads.forEach(this::collectReads);
+            abandonUnless(readTracker.isComplete());
             return result;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
-            possible = false;
+            usable = false;
             return false;
         }
     }
 
     /// Abandons read tracking if the condition is false.
-    void expect(boolean same) {
-        possible &= same;
+    void abandonUnless(boolean condition) {
+        usable &= condition;
     }
 
-    private List<?> watched(List<?> values, PartReads seen) {
-        if (seen.read.isEmpty()) {
-            return readings.copies(values);
+    private List<?> trackedCopy(List<?> values, PartReads reads) {
+        if (reads.readSets.isEmpty()) {
+            return readTracker.copies(values);
         }
-        var next = new Numbers(seen.first);
-        var copies = values.stream().<Object>map(value -> watched(value, next)).toList();
-        if (next.now != seen.first + seen.read.size()) {
+        var counter = new IndexCounter(reads.firstIndex);
+        var copies = values.stream().<Object>map(value -> trackedCopy(value, counter)).toList();
+        if (counter.next != reads.firstIndex + reads.readSets.size()) {
             throw new IllegalStateException(
-                    "the number of tracked values does not match the slots of " + seen.part);
+                    "the number of tracked values does not match the slots of " + reads.part);
         }
         return copies;
     }
 
-    /// A counter that numbers tracked values in the order of [ObservedPart#madeOf].
-    private static final class Numbers {
-        int now;
+    /// A counter that numbers tracked values in the order of [ObservedPart#slots].
+    private static final class IndexCounter {
+        int next;
 
-        Numbers(int first) {
-            now = first;
+        IndexCounter(int firstIndex) {
+            next = firstIndex;
         }
     }
 
-    private Object watched(Object value, Numbers next) {
+    private Object trackedCopy(Object value, IndexCounter counter) {
         return switch (value) {
-            case At<?> at -> watched(at, next);
+            case At<?> at -> trackedCopy(at, counter);
             case Change<?>(var id, var before, var after) -> {
-                int first = next.now;
-                var was = readings.watch(next.now++, before);
-                var is = readings.watch(next.now++, after);
-                readings.watchChange(first, was, is, before.equals(after));
-                yield new Change<>(id, was, is);
+                int firstIndex = counter.next;
+                var trackedBefore = readTracker.watch(counter.next++, before);
+                var trackedAfter = readTracker.watch(counter.next++, after);
+                readTracker.watchChange(
+                        firstIndex, trackedBefore, trackedAfter, before.equals(after));
+                yield new Change<>(id, trackedBefore, trackedAfter);
             }
             case Hosts<?>(var all) ->
-                    new Hosts<>(all.stream().<At<Object>>map(at -> watched(at, next)).toList());
-            default -> readings.watch(next.now++, value);
+                    new Hosts<>(
+                            all.stream().<At<Object>>map(at -> trackedCopy(at, counter)).toList());
+            default -> readTracker.watch(counter.next++, value);
         };
     }
 
-    private At<Object> watched(At<?> at, Numbers next) {
-        return new At<>(at.id(), readings.watch(next.now++, at.state()));
+    private At<Object> trackedCopy(At<?> at, IndexCounter counter) {
+        return new At<>(at.id(), readTracker.watch(counter.next++, at.state()));
     }
 
-    private void collectReads(PartReads seen) {
-        for (int i = 0; i < seen.read.size(); i++) {
-            seen.read.set(i, readings.readOf(seen.first + i, seen.read.get(i)));
-            seen.compared |= readings.wasCompared(seen.first);
+    private void collectReads(PartReads reads) {
+        for (int i = 0; i < reads.readSets.size(); i++) {
+            reads.readSets.set(i, readTracker.readOf(reads.firstIndex + i, reads.readSets.get(i)));
+            reads.compared |= readTracker.wasCompared(reads.firstIndex);
         }
     }
 
     /// Returns true if these cache keys account for all reads so far.
     boolean isCoveredBy(List<ClaimCacheKey> keys) {
+        assert Thread.holdsLock(tables);
         for (int i = 0; i < keys.size(); i++) {
-            var seen = places.get(i);
-            if (keys.get(i) instanceof ClaimCacheKey.OfParts parts
-                    && !parts.covers(seen.read, seen.compared)) {
+            var reads = partReads.get(i);
+            if (keys.get(i) instanceof ClaimCacheKey.ByFields parts
+                    && !parts.covers(reads.readSets, reads.compared)) {
                 return false;
             }
         }
@@ -188,18 +195,20 @@ final class GroupReadTracker {
 
     /// Returns cache key functions that account for all reads so far.
     List<ClaimCacheKey> keys() {
-        return places.stream().map(this::keyOf).toList();
+        assert Thread.holdsLock(tables);
+        return partReads.stream().map(this::keyOf).toList();
     }
 
-    private ClaimCacheKey keyOf(PartReads seen) {
-        if (seen.read.isEmpty()) {
-            return new ClaimCacheKey.Everything(seen.part);
+    private ClaimCacheKey keyOf(PartReads reads) {
+        if (reads.readSets.isEmpty()) {
+            return new ClaimCacheKey.ByValue(reads.part);
         }
-        var parts = seen.part.madeOf();
+        var parts = reads.part.slots();
         var values =
                 IntStream.range(0, parts.size())
-                        .mapToObj(i -> claims.seen(parts.get(i).slot(), seen.read.get(i)))
+                        .mapToObj(
+                                i -> claims.projection(parts.get(i).slot(), reads.readSets.get(i)))
                         .toList();
-        return new ClaimCacheKey.OfParts(parts, values, seen.compared, tables);
+        return new ClaimCacheKey.ByFields(parts, values, reads.compared, tables);
     }
 }

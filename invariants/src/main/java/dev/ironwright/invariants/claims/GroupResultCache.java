@@ -6,8 +6,7 @@ import dev.ironwright.explorer.tables.Tables;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The cache of evaluation results for a [ClaimGroup]. Reads are lock-free; writers must hold
-/// the lock on the tables.
+/// The cache of evaluation results for a [ClaimGroup]. Reads take no lock.
 final class GroupResultCache {
 
     static final int HOLDS = 0;
@@ -21,15 +20,15 @@ final class GroupResultCache {
     private final List<ClaimCacheKey> keys;
     private final boolean keyedByReads;
     private final PairMap folds = new PairMap();
-    private final List<PairMap> known;
+    private final List<PairMap> resultsByPart;
     private int size;
 
     /// @param keys the key function of each part, with that of the witness candidates last
     GroupResultCache(Tables tables, List<ClaimCacheKey> keys) {
         this.tables = tables;
         this.keys = List.copyOf(keys);
-        keyedByReads = keys.stream().anyMatch(ClaimCacheKey.OfParts.class::isInstance);
-        known = Stream.generate(PairMap::new).limit(Math.max(1, keys.size())).toList();
+        keyedByReads = keys.stream().anyMatch(ClaimCacheKey.ByFields.class::isInstance);
+        resultsByPart = Stream.generate(PairMap::new).limit(Math.max(1, keys.size())).toList();
     }
 
     /// Returns true if the keys depend only on the fields that claims read.
@@ -43,14 +42,14 @@ final class GroupResultCache {
     }
 
     /// Returns the key of one part.
-    int seen(int place, int[] before, int[] state) {
-        return keys.get(place).of(before, state);
+    int keyOf(int partIndex, int[] before, int[] state) {
+        return keys.get(partIndex).of(before, state);
     }
 
     /// Returns true if the change to this slot leaves the keys of all parts unchanged.
-    boolean keep(int slot, int[] before, int[] state) {
+    boolean ignoresChange(int slot, int[] before, int[] state) {
         for (var key : keys) {
-            if (!key.keeps(slot, before, state)) {
+            if (!key.ignoresChange(slot, before, state)) {
                 return false;
             }
         }
@@ -58,18 +57,18 @@ final class GroupResultCache {
     }
 
     /// Interns a pair of ids as a single id.
-    int fold(int folded, int seen) {
-        int known = folds.get(folded, seen);
-        if (known != PairMap.ABSENT) {
-            return known;
+    int fold(int folded, int next) {
+        int cached = folds.get(folded, next);
+        if (cached != PairMap.ABSENT) {
+            return cached;
         }
         synchronized (tables) {
-            known = folds.get(folded, seen);
-            if (known == PairMap.ABSENT) {
-                known = folds.size();
-                folds.put(folded, seen, known);
+            cached = folds.get(folded, next);
+            if (cached == PairMap.ABSENT) {
+                cached = folds.size();
+                folds.put(folded, next, cached);
             }
-            return known;
+            return cached;
         }
     }
 
@@ -80,19 +79,23 @@ final class GroupResultCache {
     /// Returns the key for all tuples of a group that has at most two parts.
     long keyOfAll(int[] before, int[] state) {
         return key(
-                keys.isEmpty() ? 0 : seen(0, before, state),
-                keys.size() < 2 ? 0 : seen(1, before, state));
+                keys.isEmpty() ? 0 : keyOf(0, before, state),
+                keys.size() < 2 ? 0 : keyOf(1, before, state));
     }
 
     /// Returns the cached result, or [#UNKNOWN] on a miss.
-    int of(int place, long key) {
+    int of(int partIndex, long key) {
         return key == NO_TUPLES
                 ? HOLDS
-                : known.get(place).get((int) (key >>> Integer.SIZE), (int) key);
+                : resultsByPart.get(partIndex).get((int) (key >>> Integer.SIZE), (int) key);
     }
 
-    void put(int place, long key, boolean holds) {
-        known.get(place).put((int) (key >>> Integer.SIZE), (int) key, holds ? HOLDS : VIOLATED);
+    void put(int partIndex, long key, boolean holds) {
+        assert Thread.holdsLock(tables);
+        assert of(partIndex, key) != (holds ? VIOLATED : HOLDS) : "one key has two results";
+        resultsByPart
+                .get(partIndex)
+                .put((int) (key >>> Integer.SIZE), (int) key, holds ? HOLDS : VIOLATED);
         size++;
     }
 

@@ -2,6 +2,8 @@ package dev.ironwright.invariants.claims;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.tables.Tables;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -13,28 +15,30 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Evaluates the claims of a [ClaimGroup] for each combination of quantified values, without
-/// caching. Callers must hold the lock on the tables.
+/// caching.
 final class GroupTuples {
 
     /// The part index that selects all tuples.
     static final int ALL = -1;
 
-    private final List<ObservedPart> places;
+    private final Tables tables;
+    private final List<ObservedPart> parts;
     private final @Nullable ObservedPart candidates;
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> assignments = new LinkedHashMap<>();
-    private @Nullable GroupReadTracker reading;
+    private @Nullable GroupReadTracker activeTracker;
     private boolean replaying;
 
-    GroupTuples(List<ObservedPart> places, @Nullable ObservedPart candidates) {
-        this.places = places;
+    GroupTuples(Tables tables, List<ObservedPart> parts, @Nullable ObservedPart candidates) {
+        this.tables = tables;
+        this.parts = parts;
         this.candidates = candidates;
     }
 
     /// Adds a claim, with one observed part for each state-dependent component.
-    void assign(ClaimEvaluator evaluator, List<ObservedPart> placeOfComponent) {
+    void assign(ClaimEvaluator evaluator, List<ObservedPart> partOfComponent) {
         assignments
                 .computeIfAbsent(evaluator, _ -> new LinkedHashSet<>())
-                .add(ImmutableIntArray.copyOf(placeOfComponent.stream().mapToInt(places::indexOf)));
+                .add(ImmutableIntArray.copyOf(partOfComponent.stream().mapToInt(parts::indexOf)));
     }
 
     /// Returns true if a listener must receive every evaluated tuple.
@@ -43,33 +47,40 @@ final class GroupTuples {
     }
 
     void stopTracking() {
-        reading = null;
+        assert Thread.holdsLock(tables);
+        activeTracker = null;
     }
 
     /// Enables read tracking and replays an earlier evaluation with it.
     ///
-    /// @param place the index of the part, or [#ALL]
+    /// @param partIndex the index of the part, or [#ALL]
     /// @return true if the instrumented claims hold for these tuples
     boolean replayWithTracking(
-            GroupReadTracker reader, int place, int element, int[] before, int[] state) {
-        reading = reader;
+            GroupReadTracker tracker, int partIndex, int element, int[] before, int[] state) {
+        assert Thread.holdsLock(tables);
+        activeTracker = tracker;
         replaying = true;
         boolean holds =
-                place == ALL
+                partIndex == ALL
                         ? holds(before, state)
-                        : holds(place, elementOf(place, element, before, state), before, state);
+                        : holds(
+                                partIndex,
+                                elementOf(partIndex, element, before, state),
+                                before,
+                                state);
         replaying = false;
         return holds;
     }
 
     /// Returns `element`, or the id of the only element if the part is single-valued.
-    int elementOf(int place, int element, int[] before, int[] state) {
-        var at = places.get(place);
-        return at.many() ? element : at.view(before, state);
+    int elementOf(int partIndex, int element, int[] before, int[] state) {
+        var part = parts.get(partIndex);
+        return part.isMultiValued() ? element : part.view(before, state);
     }
 
     /// Returns true if all tuples hold.
     boolean holds(int[] before, int[] state) {
+        assert Thread.holdsLock(tables);
         return holds(values(before, state), candidates(before, state));
     }
 
@@ -77,11 +88,15 @@ final class GroupTuples {
     /// claim is added later.
     ///
     /// @param values the values of each part
-    /// @param chosen the witness candidates
-    boolean holds(List<List<?>> values, List<?> chosen) {
+    /// @param witnesses the witness candidates
+    boolean holds(List<List<?>> values, List<?> witnesses) {
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
-                if (fails(each.getKey(), assignment, stateComponents(assignment, values), chosen)) {
+                if (fails(
+                        each.getKey(),
+                        assignment,
+                        stateComponents(assignment, values),
+                        witnesses)) {
                     return false;
                 }
             }
@@ -92,25 +107,26 @@ final class GroupTuples {
     /// Reports every failing tuple.
     void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
         var values = values(before, state);
-        var chosen = candidates(before, state);
+        var witnesses = candidates(before, state);
         assignments.forEach((evaluator, all) ->
                 all.forEach(assignment ->
-                        evaluator.failures(stateComponents(assignment, values), chosen, into)));
+                        evaluator.failures(stateComponents(assignment, values), witnesses, into)));
     }
 
     /// Returns true if all tuples that contain this element of this part hold.
-    boolean holds(int place, int element, int[] before, int[] state) {
+    boolean holds(int partIndex, int element, int[] before, int[] state) {
+        assert Thread.holdsLock(tables);
         var values = values(before, state);
-        var chosen = candidates(before, state);
-        var only = List.of(places.get(place).value(element));
+        var witnesses = candidates(before, state);
+        var singleElement = List.of(parts.get(partIndex).value(element));
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
                 var stateComponents = stateComponents(assignment, values);
                 for (int component = 0; component < assignment.length(); component++) {
-                    if (assignment.get(component) == place) {
+                    if (assignment.get(component) == partIndex) {
                         var narrowed = new ArrayList<>(stateComponents);
-                        narrowed.set(component, only);
-                        if (fails(each.getKey(), assignment, narrowed, chosen)) {
+                        narrowed.set(component, singleElement);
+                        if (fails(each.getKey(), assignment, narrowed, witnesses)) {
                             return false;
                         }
                     }
@@ -124,28 +140,30 @@ final class GroupTuples {
             ClaimEvaluator evaluator,
             ImmutableIntArray assignment,
             List<List<?>> stateComponents,
-            List<?> chosen) {
-        boolean fails = !replaying && evaluator.firstFailure(stateComponents, chosen).isPresent();
-        if (reading == null) {
+            List<?> witnesses) {
+        boolean fails =
+                !replaying && evaluator.firstFailure(stateComponents, witnesses).isPresent();
+        if (activeTracker == null) {
             return fails;
         }
-        boolean copyFails = reading.fails(evaluator, assignment, stateComponents, chosen);
+        boolean copyFails = activeTracker.fails(evaluator, assignment, stateComponents, witnesses);
         if (replaying) {
             return copyFails;
         }
-        reading.expect(fails == copyFails);
+        activeTracker.abandonUnless(fails == copyFails);
         return fails;
     }
 
     /// Returns true if a claim with two state-dependent components fails for this pair.
-    boolean failTogether(int place, int element, int other, int otherElement) {
-        List<?> one = List.of(places.get(place).value(element));
-        List<?> two = List.of(places.get(other).value(otherElement));
+    boolean failsForPair(int partIndex, int element, int other, int otherElement) {
+        assert activeTracker == null : "the reads of this evaluation would not be tracked";
+        List<?> one = List.of(parts.get(partIndex).value(element));
+        List<?> two = List.of(parts.get(other).value(otherElement));
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
-                boolean inOrder = assignment.get(0) == place;
-                if (failsOf(each.getKey(), inOrder ? one : two, inOrder ? two : one)
-                        || place == other && failsOf(each.getKey(), two, one)) {
+                boolean inOrder = assignment.get(0) == partIndex;
+                if (failsInOrder(each.getKey(), inOrder ? one : two, inOrder ? two : one)
+                        || partIndex == other && failsInOrder(each.getKey(), two, one)) {
                     return true;
                 }
             }
@@ -153,13 +171,13 @@ final class GroupTuples {
         return false;
     }
 
-    private static boolean failsOf(ClaimEvaluator evaluator, List<?> first, List<?> second) {
+    private static boolean failsInOrder(ClaimEvaluator evaluator, List<?> first, List<?> second) {
         return evaluator.firstFailure(List.of(first, second), List.of()).isPresent();
     }
 
     private List<List<?>> values(int[] before, int[] state) {
         var values = new ArrayList<List<?>>();
-        places.forEach(part -> values.add(part.values(part.view(before, state))));
+        parts.forEach(part -> values.add(part.values(part.view(before, state))));
         return values;
     }
 

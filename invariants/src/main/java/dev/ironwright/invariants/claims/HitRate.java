@@ -28,7 +28,7 @@ final class HitRate {
     private volatile boolean low;
     private long misses;
     private long nextSample;
-    private long usesLeft;
+    private long bypassesLeft;
 
     /// Not synchronized, because an approximate count is sufficient.
     private long lookups;
@@ -55,7 +55,7 @@ final class HitRate {
         } else if (misses == nextSample + sample) {
             counting = false;
             nextSample = 2 * misses;
-            usesLeft = expiry * misses;
+            bypassesLeft = expiry * misses;
             low = lookups < (long) minLookupsPerMiss * sample;
         }
     }
@@ -63,13 +63,13 @@ final class HitRate {
     /// Returns true if the cache should be bypassed this time.
     boolean isLow() {
         if (low && ThreadLocalRandom.current().nextInt(countedOneIn) == 0) {
-            countUses();
+            countBypasses();
         }
         return low;
     }
 
-    private synchronized void countUses() {
-        usesLeft -= countedOneIn;
-        low &= usesLeft > 0;
+    private synchronized void countBypasses() {
+        bypassesLeft -= countedOneIn;
+        low &= bypassesLeft > 0;
     }
 }

@@ -21,22 +21,22 @@ final class HostGroups {
     private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
 
     /// Up to this many groups are always checked, without filtering.
-    private static final int FEW = 4;
+    private static final int MAX_UNFILTERED_GROUPS = 4;
 
     private final Tables tables;
-    private final ObservedParts places;
+    private final CacheContext context;
     private final int host;
-    private final int few;
-    private final ClaimGroup[] all;
+    private final int maxUnfilteredGroups;
+    private final ClaimGroup[] allGroups;
 
     /// The check to run for each group; groups that read the same two slots share one. Built
     /// lazily, because a new channel often replaces this object before it is needed.
     private final Map<ClaimGroup, StateCheck> checks = new HashMap<>();
 
-    private volatile ChecksByEvent known;
+    private volatile ChecksByEvent checksByEvent;
 
     /// The checks to run after each transition. Valid until claims read additional fields.
-    private static final class ChecksByEvent {
+    private final class ChecksByEvent {
         final int keyVersion;
         final Map<List<StateCheck>, Integer> ids = new HashMap<>();
         volatile StateCheck[][] checks = new StateCheck[4][];
@@ -49,13 +49,14 @@ final class HostGroups {
         }
 
         StateCheck @Nullable [] of(int event) {
-            var now = byEvent;
-            int id = event < now.length ? (int) IDS.getAcquire(now, event) : 0;
+            var current = byEvent;
+            int id = event < current.length ? (int) IDS.getAcquire(current, event) : 0;
             return id == 0 ? null : checks[id - 1];
         }
 
-        /// Callers must hold the lock on the tables.
         void put(int event, List<StateCheck> selected) {
+            assert Thread.holdsLock(tables);
+            assert event != Arrival.NO_EVENT : "only an event determines the change of the host";
             int id = ids.computeIfAbsent(selected, _ -> ids.size());
             if (id == checks.length) {
                 checks = Arrays.copyOf(checks, 2 * id);
@@ -70,21 +71,24 @@ final class HostGroups {
         }
     }
 
-    HostGroups(Tables tables, ObservedParts places, int host, ClaimGroup[] all) {
+    HostGroups(Tables tables, CacheContext context, int host, ClaimGroup[] allGroups) {
         this.tables = tables;
-        this.places = places;
+        this.context = context;
         this.host = host;
-        few = tables.optimizations().threshold(FEW, 0);
-        this.all = all;
-        known = new ChecksByEvent(places.keyVersion());
+        maxUnfilteredGroups = tables.optimizations().threshold(MAX_UNFILTERED_GROUPS, 0);
+        this.allGroups = allGroups;
+        checksByEvent = new ChecksByEvent(context.keyVersion());
     }
 
     private void buildChecks() {
-        Stream.of(all)
+        assert Thread.holdsLock(tables);
+        Stream.of(allGroups)
                 .collect(Collectors.groupingBy(group -> SlotPairCheck.otherSlot(group, host)))
                 .forEach((other, groups) -> {
                     var pair =
-                            other.isPresent() && groups.size() > 1 && places.settings().uses(ClaimCache.SLOT_PAIRS)
+                            other.isPresent()
+                                            && groups.size() > 1
+                                            && context.settings().uses(ClaimCache.SLOT_PAIRS)
                                     ? new SlotPairCheck(host, other.getAsInt(), groups)
                                     : null;
                     groups.forEach(group -> checks.put(group, pair == null ? group : pair));
@@ -94,18 +98,20 @@ final class HostGroups {
     /// Returns true if the claims still hold after the host has changed.
     ///
     /// @param before a state that these groups have checked
-    boolean stillHolds(Arrival step, int[] before) {
-        if (all.length <= few || step.event() == Arrival.NO_EVENT) {
-            return stillHolds(all, step, before);
+    boolean holdsIfCheckedBefore(Arrival step, int[] before) {
+        if (allGroups.length <= maxUnfilteredGroups || step.event() == Arrival.NO_EVENT) {
+            return holdsIfCheckedBefore(allGroups, step, before);
         }
-        var now = known;
-        var affected = now.keyVersion == places.keyVersion() ? now.of(step.event()) : null;
-        return affected == null ? checkAndCache(step, before) : stillHolds(affected, step, before);
+        var current = checksByEvent;
+        var affected = current.keyVersion == context.keyVersion() ? current.of(step.event()) : null;
+        return affected == null
+                ? checkAndCache(step, before)
+                : holdsIfCheckedBefore(affected, step, before);
     }
 
-    private static boolean stillHolds(StateCheck[] checks, Arrival step, int[] before) {
+    private static boolean holdsIfCheckedBefore(StateCheck[] checks, Arrival step, int[] before) {
         for (var check : checks) {
-            if (!check.stillHolds(before, step.state())) {
+            if (!check.holdsIfCheckedBefore(before, step.state())) {
                 return false;
             }
         }
@@ -116,20 +122,20 @@ final class HostGroups {
     /// only on this host, whose result cannot change.
     private boolean checkAndCache(Arrival step, int[] before) {
         synchronized (tables) {
-            if (known.keyVersion != places.keyVersion()) {
-                known = new ChecksByEvent(places.keyVersion());
+            if (checksByEvent.keyVersion != context.keyVersion()) {
+                checksByEvent = new ChecksByEvent(context.keyVersion());
             }
-            var now = known;
+            var current = checksByEvent;
             var affected =
-                    Stream.of(all)
+                    Stream.of(allGroups)
                             .filter(it -> it.isAffectedBy(host, before, step.state()))
                             .toArray(ClaimGroup[]::new);
-            boolean holds = stillHolds(affected, step, before);
+            boolean holds = holdsIfCheckedBefore(affected, step, before);
             if (holds) {
                 if (checks.isEmpty()) {
                     buildChecks();
                 }
-                now.put(
+                current.put(
                         step.event(),
                         Stream.of(affected)
                                 .filter(it -> !it.dependsOnlyOn(host))

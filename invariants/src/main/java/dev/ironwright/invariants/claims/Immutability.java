@@ -39,7 +39,7 @@ final class Immutability {
 
     /// Returns true if a value, or everything that a lambda captures, is known to be immutable.
     @SuppressWarnings("ReferenceEquality")
-    boolean isEvident(@Nullable Object value) {
+    boolean isImmutable(@Nullable Object value) {
         if (value == null
                 || value == bounds
                 || value == input
@@ -54,14 +54,14 @@ final class Immutability {
             return hasImmutableFields(value);
         }
         return switch (value) {
-            case Optional<?> optional -> isEvident(optional.orElse(null));
-            case StableSet<?> set -> isEvident(StableSet.unordered(set));
-            case StableMap<?, ?> map -> isEvident(StableMap.unordered(map));
-            case Collection<?> all -> isImmutableContainer(type) && areEvident(all);
+            case Optional<?> optional -> isImmutable(optional.orElse(null));
+            case StableSet<?> set -> isImmutable(StableSet.unordered(set));
+            case StableMap<?, ?> map -> isImmutable(StableMap.unordered(map));
+            case Collection<?> all -> isImmutableContainer(type) && areAllImmutable(all);
             case Map<?, ?> map ->
                     isImmutableContainer(type)
-                            && areEvident(map.keySet())
-                            && areEvident(map.values());
+                            && areAllImmutable(map.keySet())
+                            && areAllImmutable(map.values());
             default -> false;
         };
     }
@@ -72,16 +72,16 @@ final class Immutability {
             return false; // The fields of JDK classes are inaccessible.
         }
         for (var field : ValueOrder.fields(type)) {
-            if (!isEvident(ValueOrder.read(field, value))) {
+            if (!isImmutable(ValueOrder.read(field, value))) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean areEvident(Collection<?> values) {
+    private boolean areAllImmutable(Collection<?> values) {
         for (var value : values) {
-            if (!isEvident(value)) {
+            if (!isImmutable(value)) {
                 return false;
             }
         }

@@ -11,34 +11,35 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Instrumented copies of a model's claims that record the fields they read. Callers must hold
-/// the lock on the tables.
+/// Instrumented copies of a model's claims that record the fields they read.
 final class InstrumentedClaims {
 
     private final Tables tables;
-    private final ReadTracker readings;
+    private final ReadTracker readTracker;
     private final Map<ClaimEvaluator, ClaimEvaluator> copies = new HashMap<>();
-    private final Map<Seen, SlotProjection> seen = new HashMap<>();
+    private final Map<ProjectionKey, SlotProjection> projections = new HashMap<>();
 
-    private record Seen(int slot, ReadSet read) {}
+    private record ProjectionKey(int slot, ReadSet read) {}
 
     InstrumentedClaims(Tables tables) {
         this.tables = tables;
-        readings = new ReadTracker(tables.instance().model().type());
+        readTracker = new ReadTracker(tables.instance().model().type());
     }
 
     /// Returns the projection of a slot's values onto the given fields.
-    SlotProjection seen(int slot, ReadSet read) {
-        return seen.computeIfAbsent(
-                new Seen(slot, read), it -> new SlotProjection(tables, it.slot, it.read));
+    SlotProjection projection(int slot, ReadSet read) {
+        assert Thread.holdsLock(tables);
+        return projections.computeIfAbsent(
+                new ProjectionKey(slot, read), it -> new SlotProjection(tables, it.slot, it.read));
     }
 
-    ReadTracker readings() {
-        return readings;
+    ReadTracker readTracker() {
+        return readTracker;
     }
 
     /// Returns an evaluator for the instrumented copy of the same claim.
     ClaimEvaluator copyOf(ClaimEvaluator evaluator) {
+        assert Thread.holdsLock(tables);
         return copies.computeIfAbsent(evaluator, this::copy);
     }
 
@@ -48,8 +49,8 @@ final class InstrumentedClaims {
             throw new IllegalArgumentException(
                     "read tracking does not support the linearizability claim " + type.name());
         }
-        var record = readings.copyOf(type.record()).asSubclass(Claim.class);
-        var domains = evaluator.domains().stream().<List<?>>map(readings::copies).toList();
+        var record = readTracker.copyOf(type.record()).asSubclass(Claim.class);
+        var domains = evaluator.domains().stream().<List<?>>map(readTracker::copies).toList();
         return new ClaimEvaluator(
                 tables, new ClaimType(record, type.components(), type.witness()), domains);
     }

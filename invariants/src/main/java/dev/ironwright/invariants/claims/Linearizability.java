@@ -23,32 +23,33 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The history is linearizable if any configuration remains.
 public final class Linearizability {
 
-    private final Map<Key, Set<Configuration>> known = new ConcurrentHashMap<>();
+    private final Map<Key, Set<Configuration>> configurationsByHistory = new ConcurrentHashMap<>();
 
     private record Key(Sequential<?, ?> specification, int executions, History history) {
 
-        Key before() {
+        Key withoutLastEvent() {
             return new Key(specification, executions, history.withoutLast());
         }
     }
 
     /// A state of the sequential specification, with the operations executed to reach it.
     ///
-    /// @param times the execution count of each operation, by client and index
+    /// @param executionCounts the execution count of each operation, by client and index
     /// @param results the results that each client's pending operation could return
     private record Configuration(
-            Object state, List<List<Integer>> times, List<Set<Object>> results) {}
+            Object state, List<List<Integer>> executionCounts, List<Set<Object>> results) {}
 
-    public boolean explain(Linearizable claim) {
-        return !configs(new Key(claim.specification(), claim.executions(), claim.history()))
+    public boolean isLinearizable(Linearizable claim) {
+        return !configurationsOf(
+                        new Key(claim.specification(), claim.executions(), claim.history()))
                 .isEmpty();
     }
 
-    private Set<Configuration> configs(Key key) {
-        var found = known.get(key);
+    private Set<Configuration> configurationsOf(Key key) {
+        var found = configurationsByHistory.get(key);
         if (found == null) {
             found = compute(key);
-            known.put(key, found);
+            configurationsByHistory.put(key, found);
         }
         return found;
     }
@@ -58,20 +59,20 @@ public final class Linearizability {
         if (last.isEmpty()) {
             return Set.of(initial(key));
         }
-        var before = configs(key.before());
+        var before = configurationsOf(key.withoutLastEvent());
         return switch (last.get()) {
             case Event.Invoked(int client, var _) ->
                     before.stream()
-                            .map(config -> invoked(config, client))
+                            .map(config -> afterInvocation(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, History.Abandoned _) ->
                     before.stream()
-                            .map(config -> returned(config, client))
+                            .map(config -> afterResponse(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, var result) ->
-                    closure(key.before(), before).stream()
+                    closure(key.withoutLastEvent(), before).stream()
                             .filter(config -> config.results.get(client).contains(result))
-                            .map(config -> returned(config, client))
+                            .map(config -> afterResponse(config, client))
                             .collect(ImmutableSet.toImmutableSet());
         };
     }
@@ -84,27 +85,31 @@ public final class Linearizability {
                 clients.stream().map(_ -> Set.of()).toList());
     }
 
-    private static Configuration invoked(Configuration config, int client) {
-        var mine = new ArrayList<>(config.times.get(client));
-        mine.add(0);
+    private static Configuration afterInvocation(Configuration config, int client) {
+        var clientCounts = new ArrayList<>(config.executionCounts.get(client));
+        clientCounts.add(0);
         return new Configuration(
-                config.state, with(config.times, client, List.copyOf(mine)), config.results);
+                config.state,
+                withElement(config.executionCounts, client, List.copyOf(clientCounts)),
+                config.results);
     }
 
-    private static Configuration returned(Configuration config, int client) {
+    private static Configuration afterResponse(Configuration config, int client) {
         return new Configuration(
-                config.state, config.times, with(config.results, client, Set.of()));
+                config.state,
+                config.executionCounts,
+                withElement(config.results, client, Set.of()));
     }
 
     /// Returns all configurations reachable by executing further operations.
     private static Set<Configuration> closure(Key key, Set<Configuration> configs) {
         var all = new LinkedHashSet<>(configs);
-        var open = new ArrayDeque<>(configs);
-        while (!open.isEmpty()) {
-            var config = open.remove();
+        var pending = new ArrayDeque<>(configs);
+        while (!pending.isEmpty()) {
+            var config = pending.remove();
             for (var next : successors(key, config)) {
                 if (all.add(next)) {
-                    open.add(next);
+                    pending.add(next);
                 }
             }
         }
@@ -113,10 +118,10 @@ public final class Linearizability {
 
     private static List<Configuration> successors(Key key, Configuration config) {
         var successors = new ArrayList<Configuration>();
-        for (int client = 0; client < config.times.size(); client++) {
-            for (int index = 0; index < config.times.get(client).size(); index++) {
-                if (config.times.get(client).get(index) < key.executions) {
-                    successors.add(executed(key, config, client, index));
+        for (int client = 0; client < config.executionCounts.size(); client++) {
+            for (int index = 0; index < config.executionCounts.get(client).size(); index++) {
+                if (config.executionCounts.get(client).get(index) < key.executions) {
+                    successors.add(afterExecution(key, config, client, index));
                 }
             }
         }
@@ -124,31 +129,34 @@ public final class Linearizability {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Configuration executed(Key key, Configuration config, int client, int index) {
-        var at = key.history.clients().get(client);
-        var call = at.all().get(index).call();
-        var answer =
+    private static Configuration afterExecution(
+            Key key, Configuration config, int client, int index) {
+        var clientHistory = key.history.clients().get(client);
+        var call = clientHistory.all().get(index).call();
+        var response =
                 ((Sequential<Object, Object>) (Sequential) key.specification)
                         .execute(config.state, call);
-        var mine = new ArrayList<>(config.times.get(client));
-        mine.set(index, mine.get(index) + 1);
+        var clientCounts = new ArrayList<>(config.executionCounts.get(client));
+        clientCounts.set(index, clientCounts.get(index) + 1);
         var results =
-                index < at.done().size()
+                index < clientHistory.done().size()
                         ? config.results
-                        : with(
+                        : withElement(
                                 config.results,
                                 client,
                                 ImmutableSet.builder()
                                         .addAll(config.results.get(client))
-                                        .add(answer.result())
+                                        .add(response.result())
                                         .build());
         return new Configuration(
-                answer.state(), with(config.times, client, List.copyOf(mine)), results);
+                response.state(),
+                withElement(config.executionCounts, client, List.copyOf(clientCounts)),
+                results);
     }
 
-    private static <T> List<T> with(List<T> list, int place, T value) {
+    private static <T> List<T> withElement(List<T> list, int index, T value) {
         var changed = new ArrayList<>(list);
-        changed.set(place, value);
+        changed.set(index, value);
         return List.copyOf(changed);
     }
 }

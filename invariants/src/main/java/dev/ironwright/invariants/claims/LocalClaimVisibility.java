@@ -115,7 +115,7 @@ final class LocalClaimVisibility implements ClaimVisibility {
                                         .filter(other -> hasRole(roles.get(1 - component), other));
                 if (!others.allMatch(
                         other ->
-                                within(
+                                preservesViolations(
                                         new Row(claim, component, host, before, other),
                                         new Row(claim, component, host, after, other)))) {
                     return false;
@@ -125,16 +125,16 @@ final class LocalClaimVisibility implements ClaimVisibility {
         return true;
     }
 
-    private boolean within(Row before, Row after) {
-        var was = violations(before);
-        if (was.isEmpty()) {
+    private boolean preservesViolations(Row before, Row after) {
+        var violationsBefore = violations(before);
+        if (violationsBefore.isEmpty()) {
             return true;
         }
         var is = violations(after);
-        boolean self = before.host == before.other;
-        return self
-                ? !was.get(before.state) || is.get(after.state)
-                : was.stream().allMatch(is::get);
+        boolean sameHost = before.host == before.other;
+        return sameHost
+                ? !violationsBefore.get(before.state) || is.get(after.state)
+                : violationsBefore.stream().allMatch(is::get);
     }
 
     /// Returns the states of the other host for which the claim fails.
@@ -144,19 +144,19 @@ final class LocalClaimVisibility implements ClaimVisibility {
 
     private BitSet evaluate(Row row) {
         var states = new BitSet();
-        boolean same = row.host == row.other;
-        var one = at(row.host, row.state);
-        if (same) {
+        boolean sameHost = row.host == row.other;
+        var one = locatedState(row.host, row.state);
+        if (sameHost) {
             states.set(row.state, fails(row, one, one));
             return states;
         }
         for (int state = 0; state < graph.states(row.other); state++) {
-            states.set(state, fails(row, one, at(row.other, state)));
+            states.set(state, fails(row, one, locatedState(row.other, state)));
         }
         return states;
     }
 
-    private At<?> at(int host, int state) {
+    private At<?> locatedState(int host, int state) {
         return new At<>(graph.id(host), graph.state(host, state));
     }
 

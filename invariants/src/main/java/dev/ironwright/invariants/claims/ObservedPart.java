@@ -12,6 +12,7 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Packet;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -37,7 +38,7 @@ public sealed interface ObservedPart
     int view(int[] before, int[] state);
 
     /// Returns true if a view can have any number of elements, rather than exactly one.
-    default boolean many() {
+    default boolean isMultiValued() {
         return false;
     }
 
@@ -53,7 +54,7 @@ public sealed interface ObservedPart
     boolean reads(int slot);
 
     /// Returns true if the change to this slot is guaranteed to leave the view unchanged.
-    default boolean keeps(int slot, int[] before, int[] state) {
+    default boolean ignoresChange(int slot, int[] before, int[] state) {
         return !reads(slot);
     }
 
@@ -69,7 +70,7 @@ public sealed interface ObservedPart
 
     /// Returns the value of a single-valued part in a state. Unlike [#view], this accepts
     /// temporary ids, and avoids assigning ids to combinations of slots.
-    default Object valueIn(int[] before, int[] state, SlotValues slots) {
+    default Object valueIn(int[] before, int[] state, SlotValues decoder) {
         return value(view(before, state));
     }
 
@@ -79,7 +80,7 @@ public sealed interface ObservedPart
     }
 
     /// Returns true if the view has no elements.
-    default boolean empty(int view) {
+    default boolean isEmpty(int view) {
         return false;
     }
 
@@ -90,14 +91,24 @@ public sealed interface ObservedPart
 
     /// Returns the underlying slots, or an empty list if field reads are not tracked for this
     /// part.
-    default List<Part> madeOf() {
+    default List<SlotRef> slots() {
         return List.of();
+    }
+
+    /// Returns a list with the value of each single-valued part.
+    static List<List<?>> valuesIn(
+            List<ObservedPart> parts, int[] before, int[] state, SlotValues decoder) {
+        var values = new ArrayList<List<?>>(parts.size());
+        for (var part : parts) {
+            values.add(List.of(part.valueIn(before, state, decoder)));
+        }
+        return values;
     }
 
     /// A reference to one slot of the state vector.
     ///
     /// @param before whether it refers to the value before the step
-    record Part(int slot, boolean before) {}
+    record SlotRef(int slot, boolean before) {}
 
     /// The local state of one host.
     record Host(Tables tables, int host) implements ObservedPart {
@@ -109,12 +120,12 @@ public sealed interface ObservedPart
 
         @Override
         public Object value(int element) {
-            return at(tables, host, element);
+            return located(tables, host, element);
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues slots) {
-            return new At<>(tables.hostId(host), slots.value(host, state[host]));
+        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+            return new At<>(tables.hostId(host), decoder.value(host, state[host]));
         }
 
         @Override
@@ -123,11 +134,11 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public List<Part> madeOf() {
-            return List.of(new Part(host, false));
+        public List<SlotRef> slots() {
+            return List.of(new SlotRef(host, false));
         }
 
-        static At<?> at(Tables tables, int host, int state) {
+        static At<?> located(Tables tables, int host, int state) {
             return new At<>(tables.instance().hosts().get(host), tables.state(host, state));
         }
     }
@@ -153,7 +164,7 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public boolean many() {
+        public boolean isMultiValued() {
             return true;
         }
 
@@ -175,11 +186,12 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public boolean keeps(int slot, int[] before, int[] state) {
-            return !reads(slot) || keeps(reader, channel, before, state);
+        public boolean ignoresChange(int slot, int[] before, int[] state) {
+            return !reads(slot) || ignoresChange(reader, channel, before, state);
         }
 
-        static boolean keeps(InboxReader reader, Channel channel, int[] before, int[] state) {
+        static boolean ignoresChange(
+                InboxReader reader, Channel channel, int[] before, int[] state) {
             int slot = channel.slot();
             return reader.view(channel, before[slot]) == reader.view(channel, state[slot]);
         }
@@ -190,7 +202,7 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public boolean empty(int view) {
+        public boolean isEmpty(int view) {
             return view == 0;
         }
     }
@@ -209,8 +221,9 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public boolean keeps(int slot, int[] before, int[] state) {
-            return !reads(slot) || Packets.keeps(reader, tables.channelAt(slot), before, state);
+        public boolean ignoresChange(int slot, int[] before, int[] state) {
+            return !reads(slot)
+                    || Packets.ignoresChange(reader, tables.channelAt(slot), before, state);
         }
 
         @Override
@@ -236,12 +249,12 @@ public sealed interface ObservedPart
 
         @Override
         public List<?> values(int view) {
-            return listed(reader.packets(view));
+            return withRequestedCopies(reader.packets(view));
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues slots) {
-            return listed(reader.packets(state));
+        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+            return withRequestedCopies(reader.packets(state));
         }
 
         @Override
@@ -249,7 +262,7 @@ public sealed interface ObservedPart
             reader.addKey(state, into);
         }
 
-        private List<?> listed(List<Packet<?>> all) {
+        private List<?> withRequestedCopies(List<Packet<?>> all) {
             return copies || !tables.instance().setup().network().consumes()
                     ? all
                     : all.stream()
@@ -260,8 +273,9 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public boolean keeps(int slot, int[] before, int[] state) {
-            return !reads(slot) || Packets.keeps(reader, tables.channelAt(slot), before, state);
+        public boolean ignoresChange(int slot, int[] before, int[] state) {
+            return !reads(slot)
+                    || Packets.ignoresChange(reader, tables.channelAt(slot), before, state);
         }
 
         @Override
@@ -275,7 +289,7 @@ public sealed interface ObservedPart
 
         @Override
         public int view(int[] before, int[] state) {
-            return abstraction.of(state);
+            return abstraction.idOf(state);
         }
 
         @Override
@@ -284,8 +298,8 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues slots) {
-            return value(abstraction.in(state, slots));
+        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+            return value(abstraction.idOf(state, decoder));
         }
 
         @Override
@@ -310,18 +324,18 @@ public sealed interface ObservedPart
         }
 
         @Override
-        public Object valueIn(int[] before, int[] state, SlotValues slots) {
-            return slot < 0 ? value(0) : slots.value(slot, state[slot]);
+        public Object valueIn(int[] before, int[] state, SlotValues decoder) {
+            return slot < 0 ? value(0) : decoder.value(slot, state[slot]);
         }
 
         @Override
-        public boolean reads(int changed) {
-            return changed == slot;
+        public boolean reads(int changedSlot) {
+            return changedSlot == slot;
         }
 
         @Override
-        public List<Part> madeOf() {
-            return slot < 0 ? List.of() : List.of(new Part(slot, false));
+        public List<SlotRef> slots() {
+            return slot < 0 ? List.of() : List.of(new SlotRef(slot, false));
         }
     }
 }

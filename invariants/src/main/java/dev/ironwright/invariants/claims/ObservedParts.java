@@ -9,13 +9,11 @@ import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// Creates and caches the parts of the state ([ObservedPart]) that each component of a claim
@@ -23,96 +21,72 @@ import java.util.stream.IntStream;
 public final class ObservedParts {
 
     private final Tables tables;
-    private final Map<Component, List<ObservedPart>> fixed = new HashMap<>();
+    private final Map<Component, List<ObservedPart>> partsByComponent = new HashMap<>();
     private final Map<Class<?>, InboxReader> readers = new HashMap<>();
-    private final Map<Class<?>, Map<Channel, ObservedPart>> packets = new HashMap<>();
-    private final Map<Class<?>, List<ObservedPart>> latest = new HashMap<>();
+    private final Map<Class<?>, Map<Channel, ObservedPart>> partsByChannel = new HashMap<>();
+    private final Map<Class<?>, List<ObservedPart>> partsByMessageType = new HashMap<>();
     private int kinds;
-    private final Map<Class<?>, Abstraction> abstractions = new HashMap<>();
+    private final Function<ClaimType, Abstraction> abstractions;
     private final Map<Component, ObservedPart> candidates = new HashMap<>();
-    private @Nullable InstrumentedClaims readClaims;
-    private final AtomicInteger keyVersion = new AtomicInteger();
 
-    private final CacheSettings settings;
-
-    public ObservedParts(Tables tables) {
-        this(tables, CacheSettings.of(tables.optimizations()));
-    }
-
-    ObservedParts(Tables tables, CacheSettings settings) {
+    /// @param abstractions returns the abstraction function of a refinement
+    public ObservedParts(Tables tables, Function<ClaimType, Abstraction> abstractions) {
         this.tables = tables;
-        this.settings = settings;
-    }
-
-    CacheSettings settings() { return settings;
-    }
-
-    /// Signals that a group has changed its cache key functions.
-    void keysChanged() {
-        keyVersion.incrementAndGet();
-    }
-
-    /// Returns a counter that increases whenever cache key functions change.
-    int keyVersion() {
-        return keyVersion.get();
-    }
-
-    /// Returns the instrumented claims. Callers must hold the lock on the tables.
-    InstrumentedClaims readClaims() {
-        if (readClaims == null) {
-            readClaims = new InstrumentedClaims(tables);
-        }
-        return readClaims;
+        this.abstractions = abstractions;
     }
 
     /// Returns the parts that a component ranges over. For packets, the list grows as channels
-    /// are discovered. Callers must hold the lock on the tables.
+    /// are discovered.
     public List<ObservedPart> of(Component component) {
-        return switch (component) {
-            case Component.Packets(var message) -> packets(message);
-            case Component.OfState _, Component.TheBounds _, Component.Values _ -> known(component);
-        };
+        synchronized (tables) {
+            return switch (component) {
+                case Component.Packets(var message) -> packetParts(message);
+                case Component.OfState _, Component.TheBounds _, Component.Values _ ->
+                        fixedParts(component);
+            };
+        }
     }
 
     /// Avoids `computeIfAbsent`, because creating an abstraction calls this method recursively.
-    private List<ObservedPart> known(Component component) {
-        var known = fixed.get(component);
-        if (known == null) {
-            known = fixed(component);
-            fixed.put(component, known);
+    private List<ObservedPart> fixedParts(Component component) {
+        var cached = partsByComponent.get(component);
+        if (cached == null) {
+            cached = createFixedParts(component);
+            partsByComponent.put(component, cached);
         }
-        return known;
+        return cached;
     }
 
-    private List<ObservedPart> packets(Class<?> message) {
+    private List<ObservedPart> packetParts(Class<?> message) {
         if (kinds != tables.kinds()) {
             kinds = tables.kinds();
-            latest.clear();
+            partsByMessageType.clear();
         }
-        var known = latest.get(message);
-        if (known == null) {
-            known = packetsNow(message);
-            latest.put(message, known);
+        var cached = partsByMessageType.get(message);
+        if (cached == null) {
+            cached = findPacketParts(message);
+            partsByMessageType.put(message, cached);
         }
-        return known;
+        return cached;
     }
 
-    private List<ObservedPart> packetsNow(Class<?> message) {
+    private List<ObservedPart> findPacketParts(Class<?> message) {
         var reader = readers.computeIfAbsent(message, m -> new InboxReader(tables, -1, m));
-        var made = packets.computeIfAbsent(message, _ -> new HashMap<>());
-        var places = new ArrayList<ObservedPart>();
+        var created = partsByChannel.computeIfAbsent(message, _ -> new HashMap<>());
+        var parts = new ArrayList<ObservedPart>();
         for (var channel : tables.channels()) {
             if (channel.carries(message)) {
-                places.add(made.computeIfAbsent(channel, c -> new ObservedPart.Packets(reader, c)));
+                parts.add(
+                        created.computeIfAbsent(channel, c -> new ObservedPart.Packets(reader, c)));
             }
         }
-        return places;
+        return parts;
     }
 
-    private List<ObservedPart> fixed(Component component) {
+    private List<ObservedPart> createFixedParts(Component component) {
         return switch (component) {
             case Component.Hosts(var state) ->
-                    hosts(state)
+                    hostsOfRole(state)
                             .<ObservedPart>mapToObj(host -> new ObservedPart.Host(tables, host))
                             .toList();
             case Component.AllHosts(var state) ->
@@ -131,7 +105,7 @@ public final class ObservedParts {
                             .<ObservedPart>map(reader -> new ObservedPart.Inbox(tables, reader))
                             .toList();
             case Component.Changes(var state) ->
-                    slots(state)
+                    slotsOfType(state)
                             .<ObservedPart>mapToObj(slot -> new ChangedPart(tables, slot))
                             .toList();
             case Component.SharedVariables _ ->
@@ -149,10 +123,12 @@ public final class ObservedParts {
 
     /// Returns the part that supplies the candidates for a witness.
     ObservedPart candidates(Component witness) {
-        return candidates.computeIfAbsent(witness, this::chosenFrom);
+        synchronized (tables) {
+            return candidates.computeIfAbsent(witness, this::createCandidatePart);
+        }
     }
 
-    private ObservedPart chosenFrom(Component witness) {
+    private ObservedPart createCandidatePart(Component witness) {
         return switch (witness) {
             case Component.Packets(var message) -> allPackets(message, false);
             case Component.Hosts(var state) -> allHosts(state);
@@ -166,7 +142,7 @@ public final class ObservedParts {
     }
 
     private ObservedPart allHosts(Class<?> state) {
-        return new AllHostsPart(tables, hosts(state).boxed().toList());
+        return new AllHostsPart(tables, hostsOfRole(state).boxed().toList());
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -186,27 +162,21 @@ public final class ObservedParts {
 
     /// Returns the abstraction function of a refinement.
     Abstraction abstraction(ClaimType refinement) {
-        var known = abstractions.get(refinement.record());
-        if (known != null) {
-            return known;
-        }
-        var made = new Abstraction(tables, this, refinement);
-        abstractions.put(refinement.record(), made);
-        return made;
+        return abstractions.apply(refinement);
     }
 
-    private IntStream hosts(Class<?> state) {
+    private IntStream hostsOfRole(Class<?> state) {
         return IntStream.range(0, tables.hosts())
                 .filter(host -> state.isAssignableFrom(tables.instance().role(host).state()));
     }
 
-    private IntStream slots(Class<?> state) {
+    private IntStream slotsOfType(Class<?> state) {
         var setup = tables.instance().setup();
         if (setup.shared().stream().anyMatch(state::isInstance)) {
             return IntStream.of(tables.sharedSlot());
         }
         return setup.ghost().filter(state::isInstance).isPresent()
                 ? IntStream.of(tables.ghostSlot())
-                : hosts(state);
+                : hostsOfRole(state);
     }
 }

@@ -38,7 +38,7 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
     /// Returns the row of the subject in a state.
     final int row(Arrival state) {
         if (subject instanceof ObservedPart.Abstract(var abstraction)) {
-            return abstraction.after(state, tables);
+            return abstraction.idAfter(state, tables);
         }
         return subject == null ? 0 : subject.view(state.state(), state.state());
     }
@@ -47,8 +47,8 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
     final boolean holds(int row, PacketSet packets, Arrival state) {
         var mask = passed.row(row);
         for (int i = 0; i < packets.words(); i++) {
-            long open = i < mask.length ? packets.word(i) & ~mask[i] : packets.word(i);
-            if (open != 0 && !resolveAll(row, i, open, state)) {
+            long unresolved = i < mask.length ? packets.word(i) & ~mask[i] : packets.word(i);
+            if (unresolved != 0 && !resolveAll(row, i, unresolved, state)) {
                 return false;
             }
         }
@@ -61,8 +61,8 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
     }
 
     private boolean resolveAll(int row, int word, long bits, Arrival state) {
-        for (long open = bits; open != 0; open &= open - 1) {
-            if (!resolve(row, Long.SIZE * word + Long.numberOfTrailingZeros(open), state)) {
+        for (long unresolved = bits; unresolved != 0; unresolved &= unresolved - 1) {
+            if (!resolve(row, Long.SIZE * word + Long.numberOfTrailingZeros(unresolved), state)) {
                 return false;
             }
         }
@@ -74,10 +74,11 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
         return passed.has(row, packet);
     }
 
-    /// Records that a pair holds in every state. Callers must synchronize on this object.
+    /// Records that a pair holds in every state.
     ///
     /// @return false if the masks have no room for the pair
-    final boolean pass(int row, int packet) {
+    final boolean recordPass(int row, int packet) {
+        assert Thread.holdsLock(this);
         if (packet < PacketNumbers.BITS) {
             passed.add(row, packet);
         }

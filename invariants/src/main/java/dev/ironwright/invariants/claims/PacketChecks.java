@@ -22,37 +22,42 @@ final class PacketChecks {
     private final PacketCheck[][] bySlot;
 
     /// The checks that quantify over single packets.
-    private final PacketCheck[] overPackets;
+    private final PacketCheck[] perPacketChecks;
 
-    private final Readers[] ofChannels;
+    private final Readers[] channelReaders;
 
     /// A part that reads channels, and the checks that must be repeated when it changes.
     @SuppressWarnings("ArrayRecordComponent")
     private record Readers(ObservedPart part, PacketCheck[] checks) {}
 
-    /// Callers must hold the lock on the tables.
-    PacketChecks(Tables tables, ObservedParts places, List<PacketClaim> claims) {
+    PacketChecks(
+            Tables tables,
+            ObservedParts registry,
+            List<PacketClaim> claims,
+            CacheSettings settings) {
+        assert Thread.holdsLock(tables);
         this.tables = tables;
         var checks = new ArrayList<PacketCheck>();
         var readers = new LinkedHashMap<ObservedPart, List<PacketCheck>>();
         var bySubject = new LinkedHashMap<Optional<ObservedPart>, List<PacketClaim>>();
-        var pairs = claims.stream().filter(claim -> claim.packets().size() == 2).toList();
+        var pairs = claims.stream().filter(claim -> claim.packetPositions().size() == 2).toList();
         if (!pairs.isEmpty()) {
             checks.add(new PacketTupleCheck(tables, null, pairs));
         }
         for (var claim : claims) {
-            for (var subject : subjects(claim, places)) {
-                if (claim.set() >= 0) {
-                    var set = places.of(claim.components().get(claim.set())).getFirst();
-                    checks.add(new PacketSetCheck(tables, subject.orElse(null), set, claim, places.settings()));
+            for (var subject : subjects(claim, registry)) {
+                if (claim.setPosition() >= 0) {
+                    var set = registry.of(claim.components().get(claim.setPosition())).getFirst();
+                    checks.add(
+                            new PacketSetCheck(tables, subject.orElse(null), set, claim, settings));
                     readers.computeIfAbsent(set, _ -> new ArrayList<>()).add(checks.getLast());
-                } else if (claim.packets().size() == 1) {
+                } else if (claim.packetPositions().size() == 1) {
                     bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(claim);
                 }
             }
         }
-        bySubject.forEach((subject, same) ->
-                checks.add(new PacketTupleCheck(tables, subject.orElse(null), same)));
+        bySubject.forEach((subject, sameSubject) ->
+                checks.add(new PacketTupleCheck(tables, subject.orElse(null), sameSubject)));
         checks.stream()
                 .filter(check -> check.subject instanceof ObservedPart.Abstract)
                 .forEach(check ->
@@ -63,8 +68,10 @@ final class PacketChecks {
                         .mapToObj(slot ->
                                 select(check -> check.subject != null && check.subject.reads(slot)))
                         .toArray(PacketCheck[][]::new);
-        overPackets = select(check -> !(check instanceof PacketSetCheck it) || it.isOverPackets());
-        ofChannels =
+        perPacketChecks =
+                select(check ->
+                        !(check instanceof PacketSetCheck it) || it.quantifiesOverPackets());
+        channelReaders =
                 readers.entrySet().stream()
                         .map(each ->
                                 new Readers(
@@ -72,25 +79,26 @@ final class PacketChecks {
                         .toArray(Readers[]::new);
     }
 
-    private static List<Optional<ObservedPart>> subjects(PacketClaim claim, ObservedParts places) {
-        return claim.subject() < 0
+    private static List<Optional<ObservedPart>> subjects(
+            PacketClaim claim, ObservedParts registry) {
+        return claim.subjectPosition() < 0
                 ? List.of(Optional.empty())
-                : places.of(claim.components().get(claim.subject())).stream()
+                : registry.of(claim.components().get(claim.subjectPosition())).stream()
                         .map(Optional::of)
                         .toList();
     }
 
-    private PacketCheck[] select(Predicate<PacketCheck> wanted) {
-        return Stream.of(all).filter(wanted).toArray(PacketCheck[]::new);
+    private PacketCheck[] select(Predicate<PacketCheck> filter) {
+        return Stream.of(all).filter(filter).toArray(PacketCheck[]::new);
     }
 
     /// Returns true if the claims hold in a state, assuming nothing about earlier states.
-    boolean allHold(Arrival state) {
+    boolean holdFromScratch(Arrival state) {
         return allHold(all, state);
     }
 
     /// Returns true if the claims hold in a state, given that they held in its predecessor.
-    boolean stillHold(Arrival state, int[] before) {
+    boolean holdIfHeldBefore(Arrival state, int[] before) {
         boolean channelsChanged = false;
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
@@ -103,18 +111,19 @@ final class PacketChecks {
         if (!channelsChanged) {
             return true;
         }
-        for (var readers : ofChannels) {
-            if (!keeps(readers.part, state, before) && !allHold(readers.checks, state)) {
+        for (var readers : channelReaders) {
+            if (!ignoresChange(readers.part, state, before) && !allHold(readers.checks, state)) {
                 return false;
             }
         }
-        return overPackets.length == 0 || hold(overPackets, state.newPackets(tables), state);
+        return perPacketChecks.length == 0
+                || holdWithPackets(perPacketChecks, state.newPackets(tables), state);
     }
 
-    private boolean keeps(ObservedPart part, Arrival state, int[] before) {
+    private boolean ignoresChange(ObservedPart part, Arrival state, int[] before) {
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            if (slot >= bySlot.length && !part.keeps(slot, before, state.state())) {
+            if (slot >= bySlot.length && !part.ignoresChange(slot, before, state.state())) {
                 return false;
             }
         }
@@ -122,10 +131,10 @@ final class PacketChecks {
     }
 
     private boolean allHold(PacketCheck[] checks, Arrival state) {
-        return checks.length == 0 || hold(checks, state.packets(tables), state);
+        return checks.length == 0 || holdWithPackets(checks, state.packets(tables), state);
     }
 
-    private static boolean hold(PacketCheck[] checks, PacketSet packets, Arrival state) {
+    private static boolean holdWithPackets(PacketCheck[] checks, PacketSet packets, Arrival state) {
         for (var check : checks) {
             if (!check.holds(packets, state)) {
                 return false;

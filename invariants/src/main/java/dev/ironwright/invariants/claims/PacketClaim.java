@@ -21,41 +21,48 @@ import java.util.stream.IntStream;
 /// A claim over packets that a [PacketCheck] can check, with the role of each state-dependent
 /// component. Positions count only those components.
 ///
-/// @param packets the positions of the `Packet` components
-/// @param set the position of the `Packets` component, or -1
-/// @param subject the position of the one other component, or -1
+/// @param packetPositions the positions of the `Packet` components
+/// @param setPosition the position of the `Packets` component, or -1
+/// @param subjectPosition the position of the one other component, or -1
 record PacketClaim(
         ClaimEvaluator evaluator,
         List<Component> components,
-        List<Integer> packets,
-        int set,
-        int subject) {
+        List<Integer> packetPositions,
+        int setPosition,
+        int subjectPosition) {
 
     /// Returns the roles of a claim's components, or empty if it has another form.
     static Optional<PacketClaim> of(ClaimEvaluator evaluator) {
         var type = evaluator.type();
         var components = evaluator.stateComponents().stream().map(type.components()::get).toList();
-        var packets = positions(components, Component.Packets.class::isInstance);
+        var packetPositions = positions(components, Component.Packets.class::isInstance);
         var sets = positions(components, Component.AllPackets.class::isInstance);
         var subjects = positions(components, PacketClaim::isSubject);
-        boolean fits =
-                packets.size() == 2
+        boolean supported =
+                packetPositions.size() == 2
                         ? components.size() == 2
-                        : packets.size() <= 1
+                        : packetPositions.size() <= 1
                                 && sets.size() <= 1
                                 && subjects.size() <= 1
-                                && packets.size() + sets.size() > 0
-                                && packets.size() + sets.size() + subjects.size()
+                                && packetPositions.size() + sets.size() > 0
+                                && packetPositions.size() + sets.size() + subjects.size()
                                         == components.size();
-        boolean ofStates =
+        boolean isStateClaim =
                 type.is(Invariant.class)
                         || type.is(Constraint.class)
                         || type.is(Reachable.class)
                         || type.is(Final.class);
-        return fits && ofStates && type.witness().isEmpty() && !type.is(StepInvariant.class)
+        return supported
+                        && isStateClaim
+                        && type.witness().isEmpty()
+                        && !type.is(StepInvariant.class)
                 ? Optional.of(
                         new PacketClaim(
-                                evaluator, components, packets, first(sets), first(subjects)))
+                                evaluator,
+                                components,
+                                packetPositions,
+                                first(sets),
+                                first(subjects)))
                 : Optional.empty();
     }
 
@@ -67,8 +74,8 @@ record PacketClaim(
                 || component instanceof Component.Abstraction;
     }
 
-    private static List<Integer> positions(List<Component> all, Predicate<Component> wanted) {
-        return IntStream.range(0, all.size()).filter(i -> wanted.test(all.get(i))).boxed().toList();
+    private static List<Integer> positions(List<Component> all, Predicate<Component> filter) {
+        return IntStream.range(0, all.size()).filter(i -> filter.test(all.get(i))).boxed().toList();
     }
 
     private static int first(List<Integer> positions) {
@@ -77,24 +84,26 @@ record PacketClaim(
 
     /// Returns true if the `i`-th `Packet` component ranges over this packet.
     boolean accepts(int i, Packet<?> packet) {
-        return ((Component.Packets) components.get(packets.get(i)))
+        return ((Component.Packets) components.get(packetPositions.get(i)))
                 .message()
                 .isInstance(packet.message());
     }
 
     /// Returns true if the claim may need the id of a channel's content.
     boolean readsContents() {
-        return set >= 0 || subject >= 0 && components.get(subject) instanceof Component.Abstraction;
+        return setPosition >= 0
+                || subjectPosition >= 0
+                        && components.get(subjectPosition) instanceof Component.Abstraction;
     }
 
     /// Returns the message type of the `Packets` component.
     Class<?> setType() {
-        return ((Component.AllPackets) components.get(set)).message();
+        return ((Component.AllPackets) components.get(setPosition)).message();
     }
 
     /// Evaluates the tuples with these values. A value is null if the claim has no such component.
     boolean holds(
-            @Nullable Object ofSubject, @Nullable Packet<?> packet, @Nullable Packets<?> all) {
+            @Nullable Object subjectValue, @Nullable Packet<?> packet, @Nullable Packets<?> all) {
         if (packet != null && !accepts(0, packet)) {
             return true;
         }
@@ -103,7 +112,9 @@ record PacketClaim(
             values.add(
                     List.of(
                             Objects.requireNonNull(
-                                    i == subject ? ofSubject : i == set ? all : packet)));
+                                    i == subjectPosition
+                                            ? subjectValue
+                                            : i == setPosition ? all : packet)));
         }
         return evaluator.firstFailure(values, List.of()).isEmpty();
     }

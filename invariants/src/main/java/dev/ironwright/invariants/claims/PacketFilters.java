@@ -15,34 +15,36 @@ final class PacketFilters {
     private final Tables tables;
     private final ClaimType owner;
     private final Class<?> messageType;
-    private final PacketQuery ofType;
-    private final Map<Class<?>, PacketQuery> constant = new ConcurrentHashMap<>();
+    private final PacketQuery allOfType;
+    private final Map<Class<?>, PacketQuery> queriesByFilterClass = new ConcurrentHashMap<>();
 
     /// @param owner the claim to report if a predicate hangs
     PacketFilters(Tables tables, ClaimType owner, Class<?> messageType) {
         this.tables = tables;
         this.owner = owner;
         this.messageType = messageType;
-        ofType =
+        allOfType =
                 new PacketQuery((word, packets) -> matching(_ -> true, word, packets), null, false);
     }
 
     /// Returns the query for all packets of the component's message type.
-    PacketQuery ofType() {
-        return ofType;
+    PacketQuery allOfType() {
+        return allOfType;
     }
 
     /// Returns a shared query that matches at least the packets that a pure filter accepts.
-    PacketQuery including(Predicate<Object> filter) {
+    PacketQuery queryCovering(Predicate<Object> filter) {
         var type = filter.getClass();
         if (!type.isHidden() || !ValueOrder.fields(type).isEmpty()) {
-            return ofType;
+            return allOfType;
         }
-        return constant.computeIfAbsent(
+        return queriesByFilterClass.computeIfAbsent(
                 type,
                 _ ->
                         new PacketQuery(
-                                (word, packets) -> matching(filter, word, packets), ofType, false));
+                                (word, packets) -> matching(filter, word, packets),
+                                allOfType,
+                                false));
     }
 
     /// See [PacketQuery.Test#matching]. A new evaluation of the claim reports any exception.
@@ -51,12 +53,12 @@ final class PacketFilters {
         watch.enter(owner.record(), "holds");
         try {
             long matching = 0;
-            for (long open = packets; open != 0; open &= open - 1) {
+            for (long remaining = packets; remaining != 0; remaining &= remaining - 1) {
                 var packet =
                         tables.packetNumbers()
-                                .packet(Long.SIZE * word + Long.numberOfTrailingZeros(open));
+                                .packet(Long.SIZE * word + Long.numberOfTrailingZeros(remaining));
                 if (messageType.isInstance(packet.message()) && matches.test(packet)) {
-                    matching |= Long.lowestOneBit(open);
+                    matching |= Long.lowestOneBit(remaining);
                 }
             }
             return matching;

@@ -14,13 +14,13 @@ final class PacketQuery {
     private static final int UNKNOWN = -1;
 
     /// No packet matches.
-    private static final int NONE = 0;
+    private static final int NO_MATCH = 0;
 
     /// Some packets match, and all of them have bits.
-    private static final int SOME = 1;
+    private static final int MATCH_WITH_BIT = 1;
 
     /// A packet without a bit matches.
-    private static final int OTHERS = 2;
+    private static final int MATCH_WITHOUT_BIT = 2;
 
     /// A pure predicate on packets.
     @FunctionalInterface
@@ -34,7 +34,7 @@ final class PacketQuery {
 
     private final Test matches;
     private final @Nullable PacketQuery broader;
-    private final boolean needsAll;
+    private final boolean needsAllMatches;
 
     /// For each word of a [PacketSet], the packets that were tested and those that match.
     private volatile long[] masks = {};
@@ -43,30 +43,30 @@ final class PacketQuery {
     private long[] expected = {};
 
     /// @param broader a query that is shared between evaluations, and matches every packet that this one does
-    /// @param needsAll whether the answer is all matching packets, rather than whether there is one
-    PacketQuery(Test matches, @Nullable PacketQuery broader, boolean needsAll) {
+    /// @param needsAllMatches whether the answer is all matching packets, rather than whether there is one
+    PacketQuery(Test matches, @Nullable PacketQuery broader, boolean needsAllMatches) {
         this.broader = broader;
         this.matches = matches;
-        this.needsAll = needsAll;
+        this.needsAllMatches = needsAllMatches;
     }
 
     /// Records the answer for the set in which the claim searched. Returns false if the query
     /// cannot be repeated.
-    boolean recordAnswer(PacketSet packets) {
-        int answer = answer(packets);
-        found = answer != NONE;
+    boolean recordResult(PacketSet packets) {
+        int result = classify(packets);
+        found = result != NO_MATCH;
         expected = new long[packets.words()];
         Arrays.setAll(expected, i -> packets.word(i) & matching(i));
-        return answer != UNKNOWN && (!needsAll || answer != OTHERS);
+        return result != UNKNOWN && (!needsAllMatches || result != MATCH_WITHOUT_BIT);
     }
 
     /// Returns true if the query has the recorded answer in this set.
-    boolean hasSameAnswer(PacketSet packets) {
-        int answer = answer(packets);
-        if (answer == UNKNOWN || found != (answer != NONE)) {
+    boolean hasSameResult(PacketSet packets) {
+        int result = classify(packets);
+        if (result == UNKNOWN || found != (result != NO_MATCH)) {
             return false;
         }
-        return !needsAll || answer != OTHERS && hasSameMatches(packets);
+        return !needsAllMatches || result != MATCH_WITHOUT_BIT && hasSameMatches(packets);
     }
 
     private boolean hasSameMatches(PacketSet packets) {
@@ -80,51 +80,51 @@ final class PacketQuery {
 
     /// Returns the packets of a word to which the predicate has been applied.
     long tested(int word) {
-        var known = masks;
-        return 2 * word < known.length ? known[2 * word] : 0;
+        var current = masks;
+        return 2 * word < current.length ? current[2 * word] : 0;
     }
 
     /// Returns the tested packets of a word that match.
     long matching(int word) {
-        var known = masks;
-        return 2 * word < known.length ? known[2 * word + 1] : 0;
+        var current = masks;
+        return 2 * word < current.length ? current[2 * word + 1] : 0;
     }
 
-    private int answer(PacketSet packets) {
-        int answer = NONE;
+    private int classify(PacketSet packets) {
+        int result = NO_MATCH;
         for (int i = 0; i < packets.words(); i++) {
             long present = packets.word(i);
             if ((present & ~tested(i)) != 0 && !test(i, present)) {
                 return UNKNOWN;
             }
-            answer = (present & matching(i)) != 0 ? SOME : answer;
+            result = (present & matching(i)) != 0 ? MATCH_WITH_BIT : result;
         }
         for (int i = 0; i < packets.listed(); i++) {
-            long result = matches.matching(packets.listed(i) >>> 6, 1L << packets.listed(i));
-            if (result == Test.FAILED) {
+            long matched = matches.matching(packets.listed(i) >>> 6, 1L << packets.listed(i));
+            if (matched == Test.FAILED) {
                 return UNKNOWN;
             }
-            answer = result != 0 ? OTHERS : answer;
+            result = matched != 0 ? MATCH_WITHOUT_BIT : result;
         }
-        return answer;
+        return result;
     }
 
     /// Applies the predicate to the untested packets of a word. Returns false if that fails.
     private synchronized boolean test(int word, long present) {
-        var more = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
+        var updated = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
         if (broader != null
                 && ((present & ~broader.tested(word)) == 0 || broader.test(word, present))) {
             // In this order, a concurrent test can only add packets to the second mask.
-            more[2 * word] |= broader.tested(word) & ~broader.matching(word);
+            updated[2 * word] |= broader.tested(word) & ~broader.matching(word);
         }
-        long open = present & ~more[2 * word];
-        long matching = open == 0 ? 0 : matches.matching(word, open);
+        long untested = present & ~updated[2 * word];
+        long matching = untested == 0 ? 0 : matches.matching(word, untested);
         if (matching == Test.FAILED) {
             return false;
         }
-        more[2 * word] |= present;
-        more[2 * word + 1] |= matching;
-        masks = more;
+        updated[2 * word] |= present;
+        updated[2 * word + 1] |= matching;
+        masks = updated;
         return true;
     }
 }

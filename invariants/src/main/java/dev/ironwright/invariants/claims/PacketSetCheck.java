@@ -28,54 +28,60 @@ final class PacketSetCheck extends PacketCheck {
 
     private final PacketClaim claim;
     private final ObservedPart set;
-    private final boolean overPackets;
-private final boolean cachesSearches;
+    private final boolean quantifiesOverPackets;
+    private final boolean cachesSearches;
     private final PacketFilters filters;
     private final SearchCache bySearches;
     private final TupleMap bySet;
 
     /// @param set the part that the `Packets` component observes
     PacketSetCheck(
-            Tables tables, @Nullable ObservedPart subject, ObservedPart set, PacketClaim claim, CacheSettings settings) {
+            Tables tables,
+            @Nullable ObservedPart subject,
+            ObservedPart set,
+            PacketClaim claim,
+            CacheSettings settings) {
         super(tables, subject);
         this.set = set;
-        this.claim = claim; cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
-        overPackets = !claim.packets().isEmpty();
+        this.claim = claim;
+        cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
+        quantifiesOverPackets = !claim.packetPositions().isEmpty();
         filters = new PacketFilters(tables, claim.evaluator().type(), claim.setType());
         bySearches = new SearchCache(tables.optimizations());
         bySet = new TupleMap(tables.optimizations().threshold(MAX_BY_SET, 256));
     }
 
     /// Returns true if the claim also quantifies over single packets.
-    boolean isOverPackets() {
-        return overPackets;
+    boolean quantifiesOverPackets() {
+        return quantifiesOverPackets;
     }
 
     @Override
     boolean holds(PacketSet packets, Arrival state) {
         int row = row(state);
-        return overPackets
+        return quantifiesOverPackets
                 ? holds(row, packets, state)
                 : hasPassed(row, 0) || resolve(row, 0, state);
     }
 
     @Override
     boolean resolve(int row, int packet, Arrival state) {
-        int known = bySearches.get(row, packet, state.packets(tables));
-        if (known == PairMap.ABSENT) {
-            known = evaluateWithSearches(row, packet, state);
+        int result = bySearches.get(row, packet, state.packets(tables));
+        if (result == PairMap.ABSENT) {
+            result = evaluateWithSearches(row, packet, state);
         }
-        return (known == SearchCache.READS_ALL ? resultForSet(row, packet, state) : known) == HOLDS;
+        return (result == SearchCache.READS_ALL ? resultForSet(row, packet, state) : result)
+                == HOLDS;
     }
 
     /// Everything that locks the tables is computed first, so that the two locks never nest.
-    private int evaluateWithSearches(int row, int number, Arrival state) {
-        var packet = packet(number);
+    private int evaluateWithSearches(int row, int packetNumber, Arrival state) {
+        var packet = packet(packetNumber);
         if (packet != null && !claim.accepts(0, packet)) {
             synchronized (this) {
                 var _ =
-                        pass(row, number)
-                                || bySearches.put(row, number, Optional.of(List.of()), HOLDS);
+                        recordPass(row, packetNumber)
+                                || bySearches.put(row, packetNumber, Optional.of(List.of()), HOLDS);
             }
             return HOLDS;
         }
@@ -83,47 +89,52 @@ private final boolean cachesSearches;
         var value = subject == null ? null : subject.value(row);
         var inFlight = state.packets(tables);
         synchronized (this) {
-            int known = hasPassed(row, number) ? HOLDS : bySearches.get(row, number, inFlight);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int result =
+                    hasPassed(row, packetNumber)
+                            ? HOLDS
+                            : bySearches.get(row, packetNumber, inFlight);
+            if (result != PairMap.ABSENT) {
+                return result;
             }
             // The symmetry check must see the claim with every set.
             if (claim.evaluator().hasListener() || !cachesSearches) {
-                var _ = bySearches.put(row, number, Optional.empty(), HOLDS);
+                var _ = bySearches.put(row, packetNumber, Optional.empty(), HOLDS);
                 return SearchCache.READS_ALL;
             }
             var searched = new SearchedPackets(tables, filters, all, value);
-            known = claim.holds(value, packet, searched.packets()) ? HOLDS : VIOLATED;
+            result = claim.holds(value, packet, searched.packets()) ? HOLDS : VIOLATED;
             var queries = searched.finish(inFlight);
-            boolean always = known == HOLDS && queries.filter(List::isEmpty).isPresent();
-            var _ = always && pass(row, number) || bySearches.put(row, number, queries, known);
-            return known;
+            boolean holdsForEverySet = result == HOLDS && queries.filter(List::isEmpty).isPresent();
+            var _ =
+                    holdsForEverySet && recordPass(row, packetNumber)
+                            || bySearches.put(row, packetNumber, queries, result);
+            return result;
         }
     }
 
-    private int resultForSet(int row, int number, Arrival state) {
+    private int resultForSet(int row, int packetNumber, Arrival state) {
         int view = set.view(state.state(), state.state());
         var key = new TupleMap.Key(3);
         key.add(row);
-        key.add(number);
+        key.add(packetNumber);
         key.add(view);
-        int known = bySet.get(key);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int result = bySet.get(key);
+        if (result != PairMap.ABSENT) {
+            return result;
         }
         var all = (Packets<?>) set.value(view);
         var value = subject == null ? null : subject.value(row);
         synchronized (this) {
-            known = bySet.get(key);
-            if (known == PairMap.ABSENT) {
-                known = claim.holds(value, packet(number), all) ? HOLDS : VIOLATED;
-                var _ = bySet.put(key, known);
+            result = bySet.get(key);
+            if (result == PairMap.ABSENT) {
+                result = claim.holds(value, packet(packetNumber), all) ? HOLDS : VIOLATED;
+                var _ = bySet.put(key, result);
             }
-            return known;
+            return result;
         }
     }
 
-    private @Nullable Packet<?> packet(int number) {
-        return overPackets ? tables.packetNumbers().packet(number) : null;
+    private @Nullable Packet<?> packet(int packetNumber) {
+        return quantifiesOverPackets ? tables.packetNumbers().packet(packetNumber) : null;
     }
 }

@@ -17,21 +17,23 @@ final class PacketTupleCheck extends PacketCheck {
     private static final int VIOLATED = 1;
 
     private final List<PacketClaim> claims;
-    private final boolean inPairs;
+    private final boolean overPacketPairs;
 
     /// The results that the masks do not contain.
-    private final PairMap others = new PairMap();
+    private final PairMap resultsOutsideMasks = new PairMap();
 
     /// @param claims claims with the same subject, or claims over two packets
     PacketTupleCheck(Tables tables, @Nullable ObservedPart subject, List<PacketClaim> claims) {
         super(tables, subject);
+        assert claims.stream().allMatch(claim -> claim.setPosition() < 0)
+                : "the masks ignore the other packets in flight";
         this.claims = List.copyOf(claims);
-        inPairs = claims.getFirst().packets().size() == 2;
+        overPacketPairs = claims.getFirst().packetPositions().size() == 2;
     }
 
     @Override
     boolean holds(PacketSet packets, Arrival state) {
-        return inPairs ? holdsInPairs(packets, state) : holds(row(state), packets, state);
+        return overPacketPairs ? holdsInPairs(packets, state) : holds(row(state), packets, state);
     }
 
     private boolean holdsInPairs(PacketSet packets, Arrival state) {
@@ -53,35 +55,36 @@ final class PacketTupleCheck extends PacketCheck {
 
     @Override
     boolean resolve(int row, int packet, Arrival state) {
-        int known = others.get(row, packet);
-        return known == PairMap.ABSENT ? evaluate(row, packet) : known == HOLDS;
+        int cached = resultsOutsideMasks.get(row, packet);
+        return cached == PairMap.ABSENT ? evaluate(row, packet) : cached == HOLDS;
     }
 
     private synchronized boolean evaluate(int row, int packet) {
-        int known = others.get(row, packet);
-        if (known != PairMap.ABSENT || hasPassed(row, packet)) {
-            return known != VIOLATED;
+        int cached = resultsOutsideMasks.get(row, packet);
+        if (cached != PairMap.ABSENT || hasPassed(row, packet)) {
+            return cached != VIOLATED;
         }
         var numbers = tables.packetNumbers();
-        var other = inPairs ? numbers.packet(row) : subject == null ? null : subject.value(row);
+        var other =
+                overPacketPairs ? numbers.packet(row) : subject == null ? null : subject.value(row);
         boolean holds = true;
         for (int i = 0; holds && i < claims.size(); i++) {
             holds =
-                    inPairs
+                    overPacketPairs
                             ? claims.get(i)
                                     .holdsForPair(numbers.packet(row), numbers.packet(packet))
                             : claims.get(i).holds(other, numbers.packet(packet), null);
         }
         store(row, packet, holds);
-        if (inPairs && row != packet) {
+        if (overPacketPairs && row != packet) {
             store(packet, row, holds);
         }
         return holds;
     }
 
     private void store(int row, int packet, boolean holds) {
-        if (!holds || !pass(row, packet)) {
-            others.put(row, packet, holds ? HOLDS : VIOLATED);
+        if (!holds || !recordPass(row, packet)) {
+            resultsOutsideMasks.put(row, packet, holds ? HOLDS : VIOLATED);
         }
     }
 }

@@ -12,23 +12,23 @@ final class PassingPairs {
     /// Limits memory use, because large matrices are sparse.
     private static final int MAX_WORDS = 1 << 17;
 
-    private final ObservedPart one;
-    private final ObservedPart other;
-    private final BitMatrix holds = new BitMatrix(MAX_WORDS);
+    private final ObservedPart rowPart;
+    private final ObservedPart columnPart;
+    private final BitMatrix passed = new BitMatrix(MAX_WORDS);
 
-    private PassingPairs(ObservedPart one, ObservedPart other) {
-        this.one = one;
-        this.other = other;
+    private PassingPairs(ObservedPart rowPart, ObservedPart columnPart) {
+        this.rowPart = rowPart;
+        this.columnPart = columnPart;
     }
 
     /// Returns a cache if there are exactly two parts and each reads a single slot.
-    static Optional<PassingPairs> of(List<ObservedPart> places) {
-        return places.size() == 2 && places.stream().allMatch(PassingPairs::isOfOneSlot)
-                ? Optional.of(new PassingPairs(places.getFirst(), places.getLast()))
+    static Optional<PassingPairs> of(List<ObservedPart> parts) {
+        return parts.size() == 2 && parts.stream().allMatch(PassingPairs::readsOneSlot)
+                ? Optional.of(new PassingPairs(parts.getFirst(), parts.getLast()))
                 : Optional.empty();
     }
 
-    private static boolean isOfOneSlot(ObservedPart part) {
+    private static boolean readsOneSlot(ObservedPart part) {
         return switch (part) {
             case ObservedPart.Host _,
                     ObservedPart.Packets _,
@@ -46,16 +46,16 @@ final class PassingPairs {
 
     /// Returns true if all tuples of this step are known to hold.
     boolean has(int[] before, int[] state) {
-        int row = one.view(before, state);
-        int bit = other.view(before, state);
-        if (one.empty(row) || other.empty(bit)) {
+        int row = rowPart.view(before, state);
+        int bit = columnPart.view(before, state);
+        if (rowPart.isEmpty(row) || columnPart.isEmpty(bit)) {
             return true;
         }
-        return holds.has(row, bit);
+        return passed.has(row, bit);
     }
 
     /// Records that all tuples of this step hold.
     void add(int[] before, int[] state) {
-        holds.add(one.view(before, state), other.view(before, state));
+        passed.add(rowPart.view(before, state), columnPart.view(before, state));
     }
 }

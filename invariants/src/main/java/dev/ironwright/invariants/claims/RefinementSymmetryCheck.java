@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// An abstract state cannot always be permuted directly: it may be a list indexed by host. This
 /// class therefore permutes protocol states. States with equal abstractions must still have
 /// equal abstractions afterwards, and a step must be allowed exactly if its permutation is.
-/// Callers must hold the lock on the tables.
+
 final class RefinementSymmetryCheck implements Runnable {
 
     /// The maximum number of states and steps to check beyond those that the search visited.
@@ -31,12 +31,12 @@ final class RefinementSymmetryCheck implements Runnable {
     private final RefinementTable refinement;
     private final Abstraction abstraction;
     private final List<Exchange> exchanges;
-    private final boolean structural;
+    private final boolean claimsReadAbstractState;
     private final Map<ImageKey, Integer> images = new HashMap<>();
-    private final Queue<int[]> begun = new ArrayDeque<>();
-    private final Queue<int[]> read = new ConcurrentLinkedQueue<>();
+    private final Queue<int[]> initialStates = new ArrayDeque<>();
+    private final Queue<int[]> mappedStates = new ConcurrentLinkedQueue<>();
     private final Queue<CheckedStep> checkedSteps = new ArrayDeque<>();
-    private int beyond;
+    private int extraChecks;
 
     private record ImageKey(Exchange exchange, int abstractState) {}
 
@@ -52,37 +52,39 @@ final class RefinementSymmetryCheck implements Runnable {
         this.refinement = refinement;
         this.abstraction = abstraction;
         this.exchanges = List.copyOf(exchanges);
-        structural =
+        claimsReadAbstractState =
                 tables.instance().model().claims().stream()
                         .flatMap(claim -> claim.components().stream())
                         .anyMatch(Component.Abstraction.class::isInstance);
     }
 
-    void read(int[] state) {
-        read.add(state.clone());
+    void recordState(int[] state) {
+        mappedStates.add(state.clone());
     }
 
     void recordStep(int[] before, int[] after) {
+        assert Thread.holdsLock(tables);
         checkedSteps.add(new CheckedStep(before, after));
     }
 
     void recordInitial(int[] state) {
-        begun.add(state);
+        initialStates.add(state);
     }
 
     @Override
     public void run() {
-        drain(begun, this::compareInitial);
-        drain(read, this::compareState);
+        assert Thread.holdsLock(tables);
+        drain(initialStates, this::compareInitial);
+        drain(mappedStates, this::compareState);
         drain(checkedSteps, this::compareStep);
     }
 
     /// Processes the queue, which grows as permuted states are evaluated.
     private <T> void drain(Queue<T> queue, Consumer<T> compare) {
-        int reached = queue.size();
-        while (!queue.isEmpty() && (reached > 0 || beyond < MAX_EXTRA)) {
-            beyond += reached > 0 ? 0 : 1;
-            reached--;
+        int remainingFromSearch = queue.size();
+        while (!queue.isEmpty() && (remainingFromSearch > 0 || extraChecks < MAX_EXTRA)) {
+            extraChecks += remainingFromSearch > 0 ? 0 : 1;
+            remainingFromSearch--;
             compare.accept(queue.remove());
         }
         queue.clear();
@@ -113,15 +115,15 @@ final class RefinementSymmetryCheck implements Runnable {
     }
 
     private void compareState(int[] state, int[] image, Exchange exchange) {
-        int abstractState = abstraction.of(state);
-        int other = abstraction.of(image);
-        var known = images.putIfAbsent(new ImageKey(exchange, abstractState), other);
-        boolean named =
-                !structural
+        int abstractState = abstraction.idOf(state);
+        int other = abstraction.idOf(image);
+        var earlierImage = images.putIfAbsent(new ImageKey(exchange, abstractState), other);
+        boolean permutesConsistently =
+                !claimsReadAbstractState
                         || abstraction
                                 .value(other)
                                 .equals(exchange.images().of(abstraction.value(abstractState)));
-        if (known != null && known != other || !named) {
+        if (earlierImage != null && earlierImage != other || !permutesConsistently) {
             throw differs(
                     "the abstraction function gives inconsistent results when"
                             + " interchangeable hosts or values are swapped",

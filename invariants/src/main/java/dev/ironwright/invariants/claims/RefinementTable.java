@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.claims;
 
+import com.google.common.base.Suppliers;
+
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
@@ -12,6 +14,7 @@ import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Checks protocol steps against the specification of one refinement.
 ///
@@ -37,19 +41,33 @@ final class RefinementTable {
     private static final int VIOLATED = 1;
 
     /// The maximum number of allowed steps listed in a report.
-    private static final int SHOWN = 5;
+    private static final int MAX_REPORTED_STEPS = 5;
+
+    /// The estimated cost of auditing one step, in evaluations of a tuple.
+    public static final int AUDIT_COST = 16;
 
     private final Tables tables;
-    private final Abstraction abstraction;
+    private final CachedAbstraction abstraction;
+
+    private final boolean cachesResults;
+    private final CacheAudit audit;
+
+    /// The uncached table with which results are compared. Created on the first audit.
+    private final Supplier<RefinementTable> reference;
+
     private final PairMap verdicts = new PairMap();
     private final Map<Object, Map<Object, Action<?>>> successors = new HashMap<>();
     private @Nullable Stepper specification;
     private Consumer<int[]> onInitialState = _ -> {};
     private BiConsumer<int[], int[]> onStepChecked = (_, _) -> {};
 
-    RefinementTable(Tables tables, Abstraction abstraction) {
+    RefinementTable(Tables tables, Abstractions abstractions, ClaimType type) {
         this.tables = tables;
-        this.abstraction = abstraction;
+        abstraction = abstractions.of(type);
+        cachesResults = abstractions.settings().uses(ClaimCache.REFINEMENTS);
+        audit = new CacheAudit(abstractions.settings());
+        reference =
+                Suppliers.memoize(() -> new RefinementTable(tables, abstractions.uncached(), type));
     }
 
     long evaluations() {
@@ -69,7 +87,7 @@ final class RefinementTable {
     /// Starts recording evaluations, and returns a task that checks them for symmetry.
     Runnable symmetryCheck(List<Exchange> exchanges) {
         var symmetryCheck = new RefinementSymmetryCheck(tables, this, abstraction, exchanges);
-        abstraction.onComputed(symmetryCheck::read);
+        abstraction.onComputed(symmetryCheck::recordState);
         onStepChecked = symmetryCheck::recordStep;
         onInitialState = symmetryCheck::recordInitial;
         return symmetryCheck;
@@ -82,9 +100,9 @@ final class RefinementTable {
     }
 
     boolean mapsToInitial(int[] state) {
-        int id = abstraction.of(state);
+        int id = abstraction.idOf(state);
         synchronized (tables) {
-            return initial(claim(state)).contains(abstraction.value(id));
+            return initialAbstractStates(claim(state)).contains(abstraction.value(id));
         }
     }
 
@@ -105,18 +123,37 @@ final class RefinementTable {
 
     /// Like [#allows(Arrival)], for states that may have temporary ids.
     boolean allows(Arrival step, SlotValues decoder) {
+        boolean allowed = checkStep(step, decoder);
+        assert !audit.isDue() || confirms(allowed, step, decoder) : CacheAudit.MISMATCH;
+        return allowed;
+    }
+
+    /// Returns true if a cached result for a step equals the result of uncached evaluation.
+    boolean confirms(boolean allowed, Arrival step, SlotValues decoder) {
+        var before = step.before();
+        if (before == null || !changesInputs(step)) {
+            return allowed;
+        }
+        audit.countEvaluations(AUDIT_COST);
+        return CacheAudit.agrees(
+                allowed,
+                () -> reference.get().allows(before, step.state(), decoder),
+                List.of(abstraction.evaluator()));
+    }
+
+    private boolean checkStep(Arrival step, SlotValues decoder) {
         var before = step.before();
         return before == null
-                || tables.optimizations().enabled() && !touched(step)
+                || tables.optimizations().enabled() && !changesInputs(step)
                 || allows(
-                        abstraction.before(step, decoder),
-                        abstraction.after(step, decoder),
+                        abstraction.idBefore(step, decoder),
+                        abstraction.idAfter(step, decoder),
                         before,
                         step.state(),
                         decoder);
     }
 
-    private boolean touched(Arrival step) {
+    private boolean changesInputs(Arrival step) {
         for (int i = 0; i < step.changes(); i++) {
             if (abstraction.reads(step.changed(i))) {
                 return true;
@@ -126,54 +163,67 @@ final class RefinementTable {
     }
 
     boolean allows(int[] before, int[] after) {
-        return allows(abstraction.of(before), abstraction.of(after), before, after, tables);
+        return allows(abstraction.idOf(before), abstraction.idOf(after), before, after, tables);
+    }
+
+    private boolean allows(int[] before, int[] after, SlotValues decoder) {
+        return allows(
+                abstraction.idOf(before, decoder),
+                abstraction.idOf(after, decoder),
+                before,
+                after,
+                decoder);
     }
 
     private boolean allows(int from, int to, int[] before, int[] after, SlotValues decoder) {
         if (from == to) {
             return true;
         }
-        if (!tables.optimizations().enabled()) {
+        if (!cachesResults) {
             synchronized (tables) {
                 successors.clear();
-                return shortestPath(abstraction.value(from), abstraction.value(to), claim(before))
+                return shortestPath(
+                                abstraction.value(from),
+                                abstraction.value(to),
+                                abstraction.refinement(before, decoder))
                         .isPresent();
             }
         }
-        int known = verdicts.get(from, to);
-        return (known == PairMap.ABSENT ? checkAndCache(from, to, before, after, decoder) : known)
+        int cached = verdicts.get(from, to);
+        return (cached == PairMap.ABSENT ? checkAndCache(from, to, before, after, decoder) : cached)
                 == HOLDS;
     }
 
     private int checkAndCache(int from, int to, int[] before, int[] after, SlotValues decoder) {
         synchronized (tables) {
-            int known = verdicts.get(from, to);
-            if (known == PairMap.ABSENT) {
+            int cached = verdicts.get(from, to);
+            if (cached == PairMap.ABSENT) {
                 var claim = abstraction.refinement(before, decoder);
                 var shortestPath =
                         shortestPath(abstraction.value(from), abstraction.value(to), claim);
-                known = shortestPath.isPresent() ? HOLDS : VIOLATED;
-                verdicts.put(from, to, known);
+                cached = shortestPath.isPresent() ? HOLDS : VIOLATED;
+                verdicts.put(from, to, cached);
                 onStepChecked.accept(before.clone(), after.clone());
             }
-            return known;
+            return cached;
         }
     }
 
-    /// Returns a shortest path between two specification states. Callers must hold the lock.
+    /// Returns a shortest path between two specification states.
     ///
     /// @param claim the refinement, instantiated in any protocol state
     private Optional<List<Action<?>>> shortestPath(Object from, Object to, Refinement<?> claim) {
+        assert Thread.holdsLock(tables);
         if (from.equals(to)) {
             return Optional.of(List.of());
         }
         Map<Object, List<Action<?>>> level = Map.of(from, List.of());
         for (int step = 0; step < claim.steps(); step++) {
             var next = new LinkedHashMap<Object, List<Action<?>>>();
-            level.forEach((at, sofar) ->
-                    successors(at, claim)
+            level.forEach((abstractState, prefix) ->
+                    successors(abstractState, claim)
                             .forEach((after, action) ->
-                                    next.putIfAbsent(after, then(sofar, action))));
+                                    next.putIfAbsent(after, append(prefix, action))));
             if (next.containsKey(to)) {
                 return Optional.of(next.get(to));
             }
@@ -182,20 +232,20 @@ final class RefinementTable {
         return Optional.empty();
     }
 
-    private static List<Action<?>> then(List<Action<?>> sofar, Action<?> action) {
-        var longer = new ArrayList<>(sofar);
+    private static List<Action<?>> append(List<Action<?>> prefix, Action<?> action) {
+        var longer = new ArrayList<>(prefix);
         longer.add(action);
         return List.copyOf(longer);
     }
 
-    private Map<Object, Action<?>> successors(Object at, Refinement<?> claim) {
-        var key = StateEquivalence.STRICT.wrap(at);
-        var known = successors.get(key);
-        if (known != null) {
-            return known;
+    private Map<Object, Action<?>> successors(Object abstractState, Refinement<?> claim) {
+        var key = StateEquivalence.STRICT.wrap(abstractState);
+        var cached = successors.get(key);
+        if (cached != null) {
+            return cached;
         }
         var found = new LinkedHashMap<Object, Action<?>>();
-        for (var transition : specification(claim).successors(asState(at))) {
+        for (var transition : specification(claim).successors(asState(abstractState))) {
             if (transition.step() instanceof Step.Shared(var action)) {
                 found.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
@@ -208,13 +258,14 @@ final class RefinementTable {
         return new GlobalState(List.of(), List.of(), Optional.of(value), Optional.empty());
     }
 
-    private List<Object> initial(Refinement<?> claim) {
+    private List<Object> initialAbstractStates(Refinement<?> claim) {
         return specification(claim).initial().stream()
                 .map(each -> each.shared().orElseThrow())
                 .toList();
     }
 
     private Stepper specification(Refinement<?> claim) {
+        assert Thread.holdsLock(tables);
         if (specification == null) {
             var specified = claim.specification();
             var model =
@@ -225,25 +276,26 @@ final class RefinementTable {
     }
 
     /// Maps a counterexample to the specification's states and steps.
-    AbstractRun run(List<int[]> states) {
+    AbstractRun abstractRun(List<int[]> states) {
         synchronized (tables) {
             var values =
-                    states.stream().map(abstraction::of).<Object>map(abstraction::value).toList();
+                    states.stream().map(abstraction::idOf).<Object>map(abstraction::value).toList();
             var steps = new ArrayList<List<Action<?>>>();
             for (int i = 0; i + 2 < values.size(); i++) {
                 steps.add(
                         shortestPath(values.get(i), values.get(i + 1), claim(states.get(i)))
                                 .orElse(List.of()));
             }
-            return new AbstractRun(values, steps, nearest(values, states.getLast()));
+            return new AbstractRun(values, steps, closestAttempts(values, states.getLast()));
         }
     }
 
-    private List<AbstractRun.Attempt> nearest(List<Object> values, int[] state) {
+    private List<AbstractRun.Attempt> closestAttempts(List<Object> values, int[] state) {
         var found = values.getLast();
         var attempts = new ArrayList<AbstractRun.Attempt>();
         if (values.size() == 1) {
-            initial(claim(state)).forEach(it -> attempts.add(attempt(List.of(), it, found)));
+            initialAbstractStates(claim(state))
+                    .forEach(it -> attempts.add(attempt(List.of(), it, found)));
         } else {
             var before = values.get(values.size() - 2);
             attempts.add(attempt(List.of(), before, found));
@@ -253,7 +305,7 @@ final class RefinementTable {
         }
         return attempts.stream()
                 .sorted(Comparator.comparingInt(each -> each.differences().size()))
-                .limit(SHOWN)
+                .limit(MAX_REPORTED_STEPS)
                 .toList();
     }
 

@@ -30,7 +30,7 @@ final class SearchCache {
     private static final long[] NO_SUMMARY = {};
 
     private final long maxSize;
-    private volatile Generation now = new Generation();
+    private volatile Generation current = new Generation();
 
     private static final class Generation {
         final PairMap ids = new PairMap();
@@ -58,9 +58,9 @@ final class SearchCache {
     }
 
     /// Returns a cached value, [PairMap#ABSENT] or [#READS_ALL].
-    int get(int a, int b, PacketSet inFlight) {
-        var generation = now;
-        int id = generation.ids.get(a, b);
+    int get(int firstId, int secondId, PacketSet inFlight) {
+        var generation = current;
+        int id = generation.ids.get(firstId, secondId);
         if (id == PairMap.ABSENT) {
             return id;
         }
@@ -69,7 +69,7 @@ final class SearchCache {
         if (applies(summary, inFlight)) {
             return (int) summary[0];
         }
-        return entry.readsAll ? READS_ALL : search(entry, inFlight);
+        return entry.readsAll ? READS_ALL : findResult(entry, inFlight);
     }
 
     private static boolean applies(long[] summary, PacketSet inFlight) {
@@ -86,9 +86,9 @@ final class SearchCache {
         return differences == 0;
     }
 
-    private static int search(Entry entry, PacketSet inFlight) {
+    private static int findResult(Entry entry, PacketSet inFlight) {
         for (var result : entry.results) {
-            if (hasSameAnswers(result, inFlight)) {
+            if (hasSameResults(result, inFlight)) {
                 entry.summary = inFlight.listed() > 0 ? NO_SUMMARY : summary(result, inFlight);
                 return result.value;
             }
@@ -96,9 +96,9 @@ final class SearchCache {
         return PairMap.ABSENT;
     }
 
-    private static boolean hasSameAnswers(Result result, PacketSet inFlight) {
+    private static boolean hasSameResults(Result result, PacketSet inFlight) {
         for (var query : result.queries) {
-            if (!query.hasSameAnswer(inFlight)) {
+            if (!query.hasSameResult(inFlight)) {
                 return false;
             }
         }
@@ -128,16 +128,18 @@ final class SearchCache {
     ///
     /// @param queries the result of [SearchedPackets#finish]
     /// @return false if the pair now counts as reading the entire set
-    synchronized boolean put(int a, int b, Optional<List<PacketQuery>> queries, int value) {
-        if (now.size++ >= maxSize) {
-            now = new Generation();
+    synchronized boolean put(
+            int firstId, int secondId, Optional<List<PacketQuery>> queries, int value) {
+        assert value >= 0 : "negative values would be taken for ABSENT or READS_ALL";
+        if (current.size++ >= maxSize) {
+            current = new Generation();
         }
-        int id = now.ids.get(a, b);
+        int id = current.ids.get(firstId, secondId);
         if (id == PairMap.ABSENT) {
-            id = now.entries.add(new Entry());
-            now.ids.put(a, b, id);
+            id = current.entries.add(new Entry());
+            current.ids.put(firstId, secondId, id);
         }
-        var entry = now.entries.get(id);
+        var entry = current.entries.get(id);
         if (queries.isEmpty() || entry.readsAll || entry.results.length == MAX_RESULTS) {
             entry.readsAll = true;
             entry.results = new Result[0];

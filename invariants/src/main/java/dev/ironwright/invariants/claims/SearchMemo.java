@@ -3,7 +3,6 @@ package dev.ironwright.invariants.claims;
 import com.google.common.collect.Iterables;
 
 import dev.ironwright.explorer.rows.PacketSet;
-import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.model.ClaimType;
@@ -30,10 +29,10 @@ final class SearchMemo {
     private final Tables tables;
     private final @Nullable PacketFilters filters;
     private final List<ObservedPart> parts;
-    private final int set;
-    private final List<ObservedPart> others;
+    private final int setIndex;
+    private final List<ObservedPart> otherParts;
     private final SearchCache cache;
-    private final HitRate hits;
+    private final HitRate hitRate;
 
     /// Consecutive states differ in few channels, so reloading a set is cheap.
     @SuppressWarnings("ThreadLocalUsage")
@@ -44,26 +43,26 @@ final class SearchMemo {
         this.tables = tables;
 
         this.parts = parts;
-        others = parts.stream().filter(part -> packetsOf(part).isEmpty()).toList();
-        boolean fits =
+        otherParts = parts.stream().filter(part -> packetsOf(part).isEmpty()).toList();
+        boolean supported =
                 settings.uses(ClaimCache.PACKET_SEARCHES)
-                        && others.size() == parts.size() - 1
-                        && others.size() <= 2;
-        set = fits ? Iterables.indexOf(parts, part -> packetsOf(part).isPresent()) : -1;
+                        && otherParts.size() == parts.size() - 1
+                        && otherParts.size() <= 2;
+        setIndex = supported ? Iterables.indexOf(parts, part -> packetsOf(part).isPresent()) : -1;
         filters =
-                fits
+                supported
                         ? new PacketFilters(
                                 tables,
                                 owner,
-                                packetsOf(parts.get(set)).orElseThrow().reader().type())
+                                packetsOf(parts.get(setIndex)).orElseThrow().reader().type())
                         : null;
         cache = new SearchCache(tables.optimizations());
-        hits = new HitRate(tables.optimizations(), MIN_LOOKUPS_PER_MISS);
+        hitRate = new HitRate(tables.optimizations(), MIN_LOOKUPS_PER_MISS);
     }
 
     private static Optional<ObservedPart.AllPackets> packetsOf(ObservedPart part) {
         return part instanceof CollectionPart collection
-                        && collection.parts() instanceof ObservedPart.AllPackets all
+                        && collection.source() instanceof ObservedPart.AllPackets all
                         && !all.copies()
                 ? Optional.of(all)
                 : Optional.empty();
@@ -71,7 +70,7 @@ final class SearchMemo {
 
     /// Returns true if results are cached.
     boolean isUseful() {
-        return set >= 0 && !hits.isLow();
+        return setIndex >= 0 && !hitRate.isLow();
     }
 
     /// Returns the result of the code in a state or step, or [#NOT_CACHED]. Requires that
@@ -81,55 +80,52 @@ final class SearchMemo {
     /// @param id converts that value to the result, which must not be negative
     <T> int evaluate(
             int[] before, int[] state, Function<List<List<?>>, T> code, ToIntFunction<T> id) {
-        int a = others.isEmpty() ? 0 : others.getFirst().view(before, state);
-        int b = others.size() < 2 ? 0 : others.getLast().view(before, state);
+        int firstId = otherParts.isEmpty() ? 0 : otherParts.getFirst().view(before, state);
+        int secondId = otherParts.size() < 2 ? 0 : otherParts.getLast().view(before, state);
 
         var inFlight = loaded.get();
         tables.packetBits().load(state, inFlight);
-        hits.countLookup();
-        int known = cache.get(a, b, inFlight);
-        if (known >= 0) {
-            return known;
+        hitRate.countLookup();
+        int cached = cache.get(firstId, secondId, inFlight);
+        if (cached >= 0) {
+            return cached;
         }
-        hits.countMiss();
-        return known == SearchCache.READS_ALL
+        hitRate.countMiss();
+        return cached == SearchCache.READS_ALL
                 ? NOT_CACHED
-                : record(a, b, values(parts, before, state, tables), inFlight, code, id);
+                : runAndCache(
+                        firstId,
+                        secondId,
+                        ObservedPart.valuesIn(parts, before, state, tables),
+                        inFlight,
+                        code,
+                        id);
     }
 
-    private <T> int record(
-            int a,
-            int b,
+    private <T> int runAndCache(
+            int firstId,
+            int secondId,
             List<List<?>> values,
             PacketSet inFlight,
             Function<List<List<?>>, T> code,
             ToIntFunction<T> id) {
 
-        var first = parts.size() < 2 ? null : values.get(set == 0 ? 1 : 0).getFirst();
+        assert setIndex >= 0 : "the code has no single Packets component";
+        var first = parts.size() < 2 ? null : values.get(setIndex == 0 ? 1 : 0).getFirst();
         var searched =
                 new SearchedPackets(
                         tables,
                         Objects.requireNonNull(filters),
-                        (Packets<?>) values.get(set).getFirst(),
+                        (Packets<?>) values.get(setIndex).getFirst(),
                         first);
         var observed = new ArrayList<>(values);
-        observed.set(set, List.of(searched.packets()));
+        observed.set(setIndex, List.of(searched.packets()));
         var value = code.apply(observed);
         // A value that contains the observed list reads all of it here, and is then computed again.
         var _ = Objects.hashCode(value);
         var queries = searched.finish(inFlight);
         int result = id.applyAsInt(queries.isPresent() ? value : code.apply(values));
-        var _ = cache.put(a, b, queries, result);
+        var _ = cache.put(firstId, secondId, queries, result);
         return result;
-    }
-
-    /// Returns a list with the value of each single-valued part.
-    static List<List<?>> values(
-            List<ObservedPart> parts, int[] before, int[] state, SlotValues decoder) {
-        var values = new ArrayList<List<?>>(parts.size());
-        for (var part : parts) {
-            values.add(List.of(part.valueIn(before, state, decoder)));
-        }
-        return values;
     }
 }

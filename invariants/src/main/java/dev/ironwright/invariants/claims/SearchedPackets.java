@@ -4,7 +4,6 @@ import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
-import dev.ironwright.protocols.internal.collect.ObservedList;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 /// `contains`, `isEmpty`, and streams that start with `filter` or end with a match operation
 /// become [PacketQuery]s, provided that their functions capture only immutable values. Any other
 /// access reads the entire list.
-final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedList, RandomAccess {
+final class SearchedPackets extends AbstractList<Packet<?>> implements RecordingList, RandomAccess {
 
     /// The result of a stream stage for a packet that an earlier filter has removed.
     private static final Object REMOVED = new Object();
@@ -62,12 +61,13 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
     ///
     /// @param inFlight all packets of the state
     Optional<List<PacketQuery>> finish(PacketSet inFlight) {
+        assert !finished : "a list records a single evaluation";
         finished = true;
         var all = List.copyOf(queries);
         packets = List.of();
         queries = List.of();
         boolean repeatable =
-                !readEntirely && all.stream().allMatch(it -> it.recordAnswer(inFlight));
+                !readEntirely && all.stream().allMatch(it -> it.recordResult(inFlight));
         return repeatable ? Optional.of(all) : Optional.empty();
     }
 
@@ -77,15 +77,23 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
         return readEntirely ? PacketQuery.Test.FAILED : matching;
     }
 
-    private void record(Predicate<Packet<?>> matches, PacketQuery broader, boolean needsAll) {
+    private void recordQuery(
+            Predicate<Packet<?>> matches, PacketQuery broader, boolean needsAllMatches) {
         // On an ordered network, equal sets of packets can be listed in different orders.
-        if (finished || needsAll && tables.instance().setup().network().ordered()) {
+        if (finished || needsAllMatches && tables.instance().setup().network().ordered()) {
             readEntirely = true;
         } else {
             queries.add(
                     new PacketQuery(
-                            (word, some) -> matching(matches, word, some), broader, needsAll));
+                            (word, candidates) -> matching(matches, word, candidates),
+                            broader,
+                            needsAllMatches));
         }
+    }
+
+    @Override
+    public List<? extends Packet<?>> source() {
+        return packets;
     }
 
     @Override
@@ -102,14 +110,14 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
 
     @Override
     public boolean isEmpty() {
-        record(_ -> true, filters.ofType(), false);
+        recordQuery(_ -> true, filters.allOfType(), false);
         return packets.isEmpty();
     }
 
     @Override
     public boolean contains(@Nullable Object wanted) {
-        if (wanted != null && immutability.isEvident(wanted)) {
-            record(wanted::equals, filters.ofType(), false);
+        if (wanted != null && immutability.isImmutable(wanted)) {
+            recordQuery(wanted::equals, filters.allOfType(), false);
         } else {
             readEntirely = true;
         }
@@ -151,7 +159,7 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
         }
 
         private PacketQuery broader() {
-            return broader == null ? filters.ofType() : broader;
+            return broader == null ? filters.allOfType() : broader;
         }
 
         Stream<?> proxy() {
@@ -167,25 +175,30 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
             var function = arguments != null && arguments.length == 1 ? arguments[0] : null;
-            switch (function != null && immutability.isEvident(function) ? method.getName() : "") {
+            switch (function != null && immutability.isImmutable(function)
+                    ? method.getName()
+                    : "") {
                 case "filter" -> {
                     var test = (Predicate<Object>) Objects.requireNonNull(function);
                     return new Stage(
                                     stream.filter(test),
-                                    then(it -> test.test(it) ? it : REMOVED),
+                                    followedBy(it -> test.test(it) ? it : REMOVED),
                                     true,
-                                    broader == null ? filters.including(test) : broader)
+                                    broader == null ? filters.queryCovering(test) : broader)
                             .proxy();
                 }
                 case "map" -> {
                     var mapper = (Function<Object, Object>) Objects.requireNonNull(function);
-                    return new Stage(stream.map(mapper), then(mapper), filtered, broader()).proxy();
+                    return new Stage(stream.map(mapper), followedBy(mapper), filtered, broader())
+                            .proxy();
                 }
                 case "anyMatch", "noneMatch" ->
-                        search((Predicate<Object>) Objects.requireNonNull(function), true);
+                        recordMatchQuery(
+                                (Predicate<Object>) Objects.requireNonNull(function), true);
                 case "allMatch" ->
-                        search((Predicate<Object>) Objects.requireNonNull(function), false);
-                default -> readRemaining();
+                        recordMatchQuery(
+                                (Predicate<Object>) Objects.requireNonNull(function), false);
+                default -> recordRemainingPackets();
             }
             try {
                 return method.invoke(stream, arguments);
@@ -196,7 +209,7 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
 
         // A stream can have null elements, which the claim's own function then receives.
         @SuppressWarnings({"ReferenceEquality", "NullAway"})
-        private Function<Packet<?>, @Nullable Object> then(Function<Object, Object> next) {
+        private Function<Packet<?>, @Nullable Object> followedBy(Function<Object, Object> next) {
             var previous = element; // The result must not retain the stream.
             return packet -> {
                 var value = previous.apply(packet);
@@ -205,16 +218,16 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements ObservedL
         }
 
         @SuppressWarnings("ReferenceEquality")
-        private void search(Predicate<Object> test, boolean wanted) {
-            var matching = then(it -> test.test(it) == wanted ? it : REMOVED);
-            record(packet -> matching.apply(packet) != REMOVED, broader(), false);
+        private void recordMatchQuery(Predicate<Object> test, boolean wanted) {
+            var matching = followedBy(it -> test.test(it) == wanted ? it : REMOVED);
+            recordQuery(packet -> matching.apply(packet) != REMOVED, broader(), false);
         }
 
         @SuppressWarnings("ReferenceEquality")
-        private void readRemaining() {
+        private void recordRemainingPackets() {
             if (filtered) {
                 var remaining = element;
-                record(packet -> remaining.apply(packet) != REMOVED, broader(), true);
+                recordQuery(packet -> remaining.apply(packet) != REMOVED, broader(), true);
             } else {
                 readEntirely = true;
             }

@@ -13,9 +13,11 @@ final class SlotPairCheck implements StateCheck {
     private final int host;
     private final int other;
     private final ClaimGroup[] groups;
-    private final BitMatrix holds = new BitMatrix(MAX_WORDS);
+    private final BitMatrix passed = new BitMatrix(MAX_WORDS);
 
     SlotPairCheck(int host, int other, List<ClaimGroup> groups) {
+        assert groups.stream().allMatch(it -> otherSlot(it, host).equals(OptionalInt.of(other)))
+                : "a group reads a slot that is not part of the key";
         this.host = host;
         this.other = other;
         this.groups = groups.toArray(ClaimGroup[]::new);
@@ -47,16 +49,16 @@ final class SlotPairCheck implements StateCheck {
 
     /// Checks unaffected groups too, because the cached bit must be valid for all of them.
     @Override
-    public boolean stillHolds(int[] before, int[] state) {
-        if (holds.has(state[host], state[other])) {
+    public boolean holdsIfCheckedBefore(int[] before, int[] state) {
+        if (passed.has(state[host], state[other])) {
             return true;
         }
         for (var group : groups) {
-            if (!group.stillHolds(before, state)) {
+            if (!group.holdsIfCheckedBefore(before, state)) {
                 return false;
             }
         }
-        holds.add(state[host], state[other]);
+        passed.add(state[host], state[other]);
         return true;
     }
 }

@@ -15,8 +15,8 @@ import java.util.function.IntUnaryOperator;
 /// agree in those fields get the same id.
 final class SlotProjection implements IntUnaryOperator {
 
-    private static final VarHandle SEEN = MethodHandles.arrayElementVarHandle(int[].class);
-    private static final int UNSEEN = -1;
+    private static final VarHandle IDS = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final int UNKNOWN = -1;
 
     private final Tables tables;
     private final StateEquivalence equivalence;
@@ -25,7 +25,7 @@ final class SlotProjection implements IntUnaryOperator {
     private final Map<Object, Integer> ids = new HashMap<>();
 
     /// For each value, the id of its projection plus 1, or 0 if not yet computed.
-    private volatile int[] seen = new int[16];
+    private volatile int[] idsByValue = new int[16];
 
     SlotProjection(Tables tables, int slot, ReadSet read) {
         this.tables = tables;
@@ -39,22 +39,22 @@ final class SlotProjection implements IntUnaryOperator {
     }
 
     /// Returns true if the values behind two ids are equal, which different states can be.
-    boolean equal(int one, int other) {
+    boolean haveEqualValues(int one, int other) {
         return one == other
                 || equivalence.hasDistinguished()
                         && tables.value(slot, one).equals(tables.value(slot, other));
     }
 
     /// Returns true if two values have the same projection.
-    boolean alike(int one, int other) {
+    boolean haveSameProjection(int one, int other) {
         return one == other || of(one) == of(other);
     }
 
     /// Returns the id of a value's projection.
     int of(int value) {
-        var known = seen;
-        int id = value < known.length ? (int) SEEN.getAcquire(known, value) - 1 : UNSEEN;
-        return id == UNSEEN ? project(value) : id;
+        var current = idsByValue;
+        int id = value < current.length ? (int) IDS.getAcquire(current, value) - 1 : UNKNOWN;
+        return id == UNKNOWN ? project(value) : id;
     }
 
     @Override
@@ -64,12 +64,12 @@ final class SlotProjection implements IntUnaryOperator {
 
     private int project(int value) {
         synchronized (tables) {
-            var parts = read.of(tables.value(slot, value));
-            int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(parts), _ -> ids.size());
-            if (value >= seen.length) {
-                seen = Arrays.copyOf(seen, Math.max(2 * seen.length, value + 1));
+            var fields = read.of(tables.value(slot, value));
+            int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(fields), _ -> ids.size());
+            if (value >= idsByValue.length) {
+                idsByValue = Arrays.copyOf(idsByValue, Math.max(2 * idsByValue.length, value + 1));
             }
-            SEEN.setRelease(seen, value, id + 1);
+            IDS.setRelease(idsByValue, value, id + 1);
             return id;
         }
     }

@@ -4,5 +4,5 @@ package dev.ironwright.invariants.claims;
 interface StateCheck {
 
     /// Returns true if the claims hold in `state`, given that this check passed for `before`.
-    boolean stillHolds(int[] before, int[] state);
+    boolean holdsIfCheckedBefore(int[] before, int[] state);
 }

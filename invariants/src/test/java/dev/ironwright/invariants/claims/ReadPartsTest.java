@@ -66,8 +66,8 @@ class ReadPartsTest {
     private static Asked assertAgreement(Instance instance) {
         var tables = new Tables(instance);
         var settings = CacheSettings.of(tables.optimizations());
-var byParts = new Claims(tables, new ObservedParts(tables, settings.withTrackingThreshold(0)));
-        var byViews = new Claims(tables, new ObservedParts(tables, settings.withTrackingThreshold(NEVER)));
+        var byParts = new Claims(tables, settings.withTrackingThreshold(0));
+        var byViews = new Claims(tables, settings.withTrackingThreshold(NEVER));
         var seen = new HashSet<ImmutableIntArray>();
         var waiting = new ArrayDeque<int[]>();
         for (var state : tables.initial()) {

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The baseline for benchmarking incremental invariant checking: evaluates each invariant for
 /// all argument tuples in every state.
-record AskingAll(Claims claims) implements Constrained {
+record UncachedMonitor(Claims claims) implements Constrained {
 
     @Override
     public int violation(Arrival state) {
-        return claims.stateViolationAskingAll(state.state());
+        return claims.uncachedStateViolation(state.state());
     }
 
     @Override

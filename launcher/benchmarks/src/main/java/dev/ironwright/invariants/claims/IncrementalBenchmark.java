@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 /// times and ratios as a Markdown table row.
 ///
 /// Arguments: the model, then bounds as `name=value`.
-public final class Incremental {
+public final class IncrementalBenchmark {
 
-    private Incremental() {}
+    private IncrementalBenchmark() {}
 
     /// The number of states, number of invariant evaluations and duration of one check.
     private record Cost(long states, long tuples, double seconds) {}
@@ -47,20 +47,20 @@ public final class Incremental {
                         .map(it -> it.name())
                         .toList();
         var instance = loaded.model().claiming(claims).within(settings, Optional.empty());
-        var remembered = median(() -> cost(instance, it -> it));
-        var all = median(() -> cost(instance, it -> new AskingAll(it)));
+        var cached = median(() -> cost(instance, it -> it));
+        var all = median(() -> cost(instance, it -> new UncachedMonitor(it)));
         System.out.println(
                 String.format(
                         Locale.ROOT,
                         "| %s | %,d | %,d | %,d | %,.0f × | %.2f s | %.2f s | %.1f × |",
                         String.join(" ", arguments),
-                        remembered.states,
-                        remembered.tuples,
+                        cached.states,
+                        cached.tuples,
                         all.tuples,
-                        (double) all.tuples / remembered.tuples,
-                        remembered.seconds,
+                        (double) all.tuples / cached.tuples,
+                        cached.seconds,
                         all.seconds,
-                        all.seconds / remembered.seconds));
+                        all.seconds / cached.seconds));
     }
 
     private static Cost median(Supplier<Cost> run) {
@@ -71,9 +71,9 @@ public final class Incremental {
                 .get(1);
     }
 
-    private static Cost cost(Instance instance, Function<Claims, Monitor> watching) {
+    private static Cost cost(Instance instance, Function<Claims, Monitor> monitorFactory) {
         var tables = new Tables(instance);
-        var monitor = watching.apply(new Claims(tables));
+        var monitor = monitorFactory.apply(new Claims(tables));
         var plan = Plan.DEFAULT.withWorkers(1);
         var report =
                 Explorer.explore(tables, monitor, plan, new Control(), Progress.Listener.SILENT);

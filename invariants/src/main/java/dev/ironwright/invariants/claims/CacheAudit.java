@@ -1,0 +1,82 @@
+package dev.ironwright.invariants.claims;
+
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// Selects the cached results that assertions compare with uncached evaluation, and decides
+/// whether the cache or the model is to blame for a difference.
+///
+/// The gap between two samples grows with the cost of the last one and with the length of the
+/// search. The counters are not synchronized, because approximate values are sufficient.
+public final class CacheAudit {
+
+    /// True if assertions are enabled. Otherwise the JIT compiler removes the code that it guards.
+    public static final boolean ENABLED = CacheAudit.class.desiredAssertionStatus();
+
+    public static final String MISMATCH = "a claim cache disagrees with uncached evaluation";
+
+    /// The smallest number of results between two samples.
+    private static final int MIN_GAP = 8;
+
+    /// The gap grows by one for this many results.
+    private static final int RESULTS_PER_GAP_INCREMENT = 64;
+
+    /// The number of results that are skipped for each tuple that a sample evaluates.
+    private static final int RESULTS_PER_EVALUATION = 4;
+
+    /// The number of times that a differing evaluation is repeated to detect randomness.
+    private static final int REPETITIONS = 8;
+
+    private final boolean auditsEveryResult;
+    private long results;
+    private long nextSample;
+
+    public CacheAudit(CacheSettings settings) {
+        auditsEveryResult = settings.auditsEveryResult();
+        nextSample = settings.enabled().isEmpty() ? Long.MAX_VALUE : MIN_GAP;
+    }
+
+    /// Counts a result, and returns true if it belongs to the sample.
+    public boolean isDue() {
+        if (++results < nextSample) {
+            return auditsEveryResult;
+        }
+        nextSample = results + MIN_GAP + results / RESULTS_PER_GAP_INCREMENT;
+        return true;
+    }
+
+    /// Postpones the next sample in proportion to the number of tuples that this one evaluated.
+    public void countEvaluations(long tuples) {
+        nextSample += RESULTS_PER_EVALUATION * tuples;
+    }
+
+    /// Returns true if uncached evaluation gives the cached result, and false if the cache is
+    /// wrong. An evaluation that throws counts as false.
+    ///
+    /// @param sources the evaluators whose results were cached, with the claim to report first
+    /// @throws MistakeException if the results differ and the model may be nondeterministic
+    public static boolean agrees(
+            boolean cached, BooleanSupplier uncached, List<ClaimEvaluator> sources) {
+        if (isTrueWithoutError(uncached) == cached) {
+            return true;
+        }
+        for (int i = 0; i < REPETITIONS; i++) {
+            if (isTrueWithoutError(uncached) == cached) {
+                throw sources.getFirst().nondeterminismError();
+            }
+        }
+        sources.forEach(ClaimEvaluator::requireReproducible);
+        return false;
+    }
+
+    /// Returns true if the evaluation returns true, and false if it reports a model error.
+    public static boolean isTrueWithoutError(BooleanSupplier evaluation) {
+        try {
+            return evaluation.getAsBoolean();
+        } catch (MistakeException _) {
+            return false;
+        }
+    }
+}
