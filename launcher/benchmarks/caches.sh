@@ -11,7 +11,12 @@ read -ra ironwright <<<"${IRONWRIGHT:-}"
 [ ${#ironwright[@]} -gt 0 ] || ironwright=("$root/ironwright")
 
 # caches|arguments of "check"
-workloads='WORKLOADS'
+workloads='GROUP_RESULTS PASSING_PAIRS HOST_GROUPS STEPS|two-phase-commit --set resourceManagers=8
+PACKET_MASKS STEPS HOST_GROUPS|paxos
+PASSING_PAIRS|lamport-mutex --set lastTime=7
+PASSING_PAIRS SLOT_PAIRS HOST_GROUPS READ_TRACKING STEPS|raft
+PACKET_SEARCHES READ_TRACKING|iron-kv:large --max-states 150000
+SLOT_PAIRS HOST_GROUPS READ_TRACKING|iron-rsl:large --max-states 200000'
 
 caches='' models=()
 while [ $# -gt 0 ]; do
@@ -27,7 +32,8 @@ all=$(cut -d'|' -f1 <<<"$workloads" | tr ' ' '\n' | awk '!seen[$0]++' | paste -s
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-field() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p" "$work/out"; }
+# the first value of a JSON key; a later one belongs to the symbolic trial
+field() { grep -o "\"$1\":[0-9.eE+-]*" "$work/out" | sed -n '1s/.*://p'; }
 median() { sort -g "$1" | awk '{v[NR] = $1} END {print v[int((NR + 1) / 2)]}'; }
 
 measure() { # the disabled cache or nothing, arguments

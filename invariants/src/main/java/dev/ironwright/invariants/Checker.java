@@ -10,7 +10,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.model.Instance;
 
 /// The entry point of the model checker: explores the reachable states of a protocol and checks

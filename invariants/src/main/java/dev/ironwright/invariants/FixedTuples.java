@@ -5,10 +5,10 @@ import com.google.common.collect.Lists;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuple.Asked;
 import dev.ironwright.invariants.FixedTuple.Part;
-import dev.ironwright.invariants.claims.Abstractions;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.ObservedParts;
+import dev.ironwright.invariants.claims.refinement.Abstractions;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 

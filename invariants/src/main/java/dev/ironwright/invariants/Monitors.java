@@ -2,7 +2,7 @@ package dev.ironwright.invariants;
 
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 
 /// Creates monitors that evaluate a protocol's claims during a custom search.
 public final class Monitors {

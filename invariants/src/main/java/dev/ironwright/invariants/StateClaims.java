@@ -8,9 +8,9 @@ import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.explorer.tables.Values;
 import dev.ironwright.invariants.BrokenClaim.FailingTuple;
-import dev.ironwright.invariants.claims.Claims;
 import dev.ironwright.invariants.claims.FalseTuple;
 import dev.ironwright.invariants.claims.SlowClaimException;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.Instance;
 

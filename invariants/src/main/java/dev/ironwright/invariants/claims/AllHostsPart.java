@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /// The states of all hosts of one role, as observed by a claim that selects a witness among
 /// them.
-record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[]> views)
+public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[]> views)
         implements ObservedPart {
 
     AllHostsPart(Tables tables, List<Integer> hosts) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 ///
 /// Threads share it without locking. Bits are never cleared, and an update lost in a race only
 /// causes the check to be repeated.
-final class BitMatrix {
+public final class BitMatrix {
 
     private static final long[] EMPTY_ROW = {};
 
@@ -18,11 +18,11 @@ final class BitMatrix {
     private int words = rows.length;
 
     /// @param maxWords the capacity in 64-bit words; pairs that do not fit are not stored
-    BitMatrix(int maxWords) {
+    public BitMatrix(int maxWords) {
         this.maxWords = maxWords;
     }
 
-    boolean has(int row, int bit) {
+    public boolean has(int row, int bit) {
         int word = bit >>> 6;
         var currentRows = rows;
         var words = row < currentRows.length ? currentRows[row] : null;
@@ -30,13 +30,13 @@ final class BitMatrix {
     }
 
     /// Returns the bits of a row, without trailing zeros. The array must not be modified.
-    long[] row(int row) {
+    public long[] row(int row) {
         var currentRows = rows;
         var words = row < currentRows.length ? currentRows[row] : null;
         return words == null ? EMPTY_ROW : words;
     }
 
-    void add(int row, int bit) {
+    public void add(int row, int bit) {
         int word = bit >>> 6;
         var currentRows = rows;
         var rowWords = row < currentRows.length ? currentRows[row] : null;

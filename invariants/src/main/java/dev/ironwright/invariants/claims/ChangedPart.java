@@ -11,7 +11,7 @@ import java.util.List;
 
 /// The values of a host's state, the shared variables or the ghost variables before and after a
 /// step, as observed by a step invariant.
-record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
+public record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
         implements ObservedPart {
 
     ChangedPart(Tables tables, int slot) {

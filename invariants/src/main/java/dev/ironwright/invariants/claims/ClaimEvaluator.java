@@ -69,7 +69,7 @@ public final class ClaimEvaluator {
     }
 
     /// @param domains the values of each component that does not depend on the state
-    ClaimEvaluator(Tables tables, ClaimType type, List<List<?>> domains) {
+    public ClaimEvaluator(Tables tables, ClaimType type, List<List<?>> domains) {
         this.tables = tables;
         this.type = type;
         this.domains = List.copyOf(domains);
@@ -106,12 +106,12 @@ public final class ClaimEvaluator {
         onEvaluation = listener;
     }
 
-    boolean hasListener() {
+    public boolean hasListener() {
         return onEvaluation != null;
     }
 
     /// Sets the [System#nanoTime] at which evaluation is aborted, or null for no limit.
-    void setDeadline(@Nullable Long nanoTime) {
+    public void setDeadline(@Nullable Long nanoTime) {
         deadline = nanoTime;
     }
 
@@ -122,26 +122,26 @@ public final class ClaimEvaluator {
         }
     }
 
-    ClaimType type() {
+    public ClaimType type() {
         return type;
     }
 
     /// Returns the values of each component; state-dependent components have an empty list.
-    List<List<?>> domains() {
+    public List<List<?>> domains() {
         return domains;
     }
 
     /// Returns the indices of the record components that depend on the state.
-    List<Integer> stateComponents() {
+    public List<Integer> stateComponents() {
         return stateComponents;
     }
 
     /// Returns true if any evaluation so far has failed.
-    boolean failed() {
+    public boolean failed() {
         return failed.get();
     }
 
-    long evaluations() {
+    public long evaluations() {
         return evaluationCount.sum();
     }
 
@@ -150,14 +150,14 @@ public final class ClaimEvaluator {
     /// @param values the values of each state-dependent component
     /// @param candidates the possible witnesses, if the claim is existential
     /// @throws SlowClaimException if the deadline passes
-    Optional<Claim> firstFailure(List<List<?>> values, List<?> candidates) {
+    public Optional<Claim> firstFailure(List<List<?>> values, List<?> candidates) {
         return Optional.ofNullable(firstFailure(ranges(values), candidates));
     }
 
     /// Like [#firstFailure(List, List)], but returns null if all tuples hold.
     ///
     /// @param ranges a result of [#newRanges], completed with the state-dependent values
-    @Nullable Claim firstFailure(Object[][] ranges, List<?> candidates) {
+    public @Nullable Claim firstFailure(Object[][] ranges, List<?> candidates) {
         var indexes = new int[ranges.length];
         var tuple = new Object[ranges.length];
         var watch = tables.invoker().watch();
@@ -216,11 +216,11 @@ public final class ClaimEvaluator {
     }
 
     /// Reports every tuple that violates the claim.
-    void failures(List<List<?>> values, List<?> candidates, Consumer<FalseTuple> into) {
+    public void failures(List<List<?>> values, List<?> candidates, Consumer<FalseTuple> into) {
         failures(ranges(values), candidates, into);
     }
 
-    void failures(Object[][] ranges, List<?> candidates, Consumer<FalseTuple> into) {
+    public void failures(Object[][] ranges, List<?> candidates, Consumer<FalseTuple> into) {
         var indexes = new int[ranges.length];
         var tuple = new Object[ranges.length];
         for (boolean more = firstTuple(ranges, tuple);
@@ -250,7 +250,7 @@ public final class ClaimEvaluator {
     }
 
     /// Returns the number of evaluations in which each named premise was true.
-    Map<String, Long> premises() {
+    public Map<String, Long> premises() {
         var counts = new LinkedHashMap<String, Long>();
         premises.forEach((name, count) -> counts.put(name, count.sum()));
         return counts;
@@ -271,14 +271,14 @@ public final class ClaimEvaluator {
     /// Instantiates a claim that has exactly one tuple.
     ///
     /// @param values the value of each state-dependent component
-    Claim instantiateOnlyTuple(List<List<?>> values) {
+    public Claim instantiateOnlyTuple(List<List<?>> values) {
         return instantiate(onlyTuple(values));
     }
 
     /// Logs an evaluation of a claim that has exactly one tuple, for [#requireReproducible].
     ///
     /// @param hasSameResult repeats the evaluation, and compares the result with the first one
-    void logEvaluation(List<List<?>> values, Predicate<Claim> hasSameResult) {
+    public void logEvaluation(List<List<?>> values, Predicate<Claim> hasSameResult) {
         log.add(onlyTuple(values), hasSameResult);
     }
 
@@ -292,7 +292,7 @@ public final class ClaimEvaluator {
     }
 
     /// Returns the model error for a claim that has given different results for one tuple.
-    MistakeException nondeterminismError() {
+    public MistakeException nondeterminismError() {
         return new Mistake(
                         Mistake.Kind.UNSTABLE,
                         Mistake.Site.of(type.record()),

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 ///
 /// Every evaluation is repeated with interchangeable hosts or values swapped, and must give the
 /// same result. The swapped arguments are then swapped again, up to a limit.
-final class ClaimSymmetryCheck implements Runnable {
+public final class ClaimSymmetryCheck implements Runnable {
 
     /// The maximum number of tuples to check beyond those that the search evaluated.
     private static final int MAX_EXTRA = 20_000;
@@ -43,7 +43,7 @@ final class ClaimSymmetryCheck implements Runnable {
     }
 
     /// Starts recording the evaluations of a claim.
-    static ClaimSymmetryCheck of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
+    public static ClaimSymmetryCheck of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
         var symmetryCheck = new ClaimSymmetryCheck(evaluator, exchanges);
         evaluator.onEvaluation(symmetryCheck.evaluated::add);
         return symmetryCheck;

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Evaluates all tuples of one claim in a state, without caching. Thread-safe.
-final class ClaimTuples {
+public final class ClaimTuples {
 
     private final Tables tables;
     private final ObservedParts registry;
@@ -30,7 +30,7 @@ final class ClaimTuples {
     @SuppressWarnings("ArrayRecordComponent")
     private record Ranges(int kinds, ObservedPart[][] parts) {}
 
-    ClaimTuples(Tables tables, ObservedParts registry, PreparedClaim claim) {
+    public ClaimTuples(Tables tables, ObservedParts registry, PreparedClaim claim) {
         this.tables = tables;
         this.registry = registry;
         this.claim = claim;
@@ -38,7 +38,7 @@ final class ClaimTuples {
     }
 
     /// Returns true if all tuples hold.
-    boolean holds(int[] before, int[] state, SlotValues decoder) {
+    public boolean holds(int[] before, int[] state, SlotValues decoder) {
         return claim.evaluator()
                         .firstFailure(
                                 values(before, state, decoder), candidates(before, state, decoder))
@@ -46,7 +46,7 @@ final class ClaimTuples {
     }
 
     /// Reports every failing tuple.
-    void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
+    public void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
         claim.evaluator()
                 .failures(values(before, state, tables), candidates(before, state, tables), into);
     }
@@ -58,11 +58,11 @@ final class ClaimTuples {
     }
 
     /// Returns true if the claim may depend on a channel, including those that do not exist yet.
-    boolean readsChannels() {
+    public boolean readsChannels() {
         return readsChannels(claim.type());
     }
 
-    static boolean readsChannels(ClaimType type) {
+    public static boolean readsChannels(ClaimType type) {
         return Stream.concat(type.components().stream(), type.witness().stream())
                 .anyMatch(ClaimTuples::readsChannels);
     }
@@ -80,7 +80,7 @@ final class ClaimTuples {
     }
 
     /// Returns true if the claim may depend on this slot, which must not be a channel.
-    boolean reads(int slot) {
+    public boolean reads(int slot) {
         return candidates != null && candidates.reads(slot)
                 || Stream.of(parts())
                         .filter(Objects::nonNull)

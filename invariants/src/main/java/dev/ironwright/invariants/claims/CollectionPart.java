@@ -13,7 +13,7 @@ import java.util.function.Function;
 /// @param source the source of the elements
 /// @param collector builds the collection
 /// @param recent a cache of recently built collections
-record CollectionPart(
+public record CollectionPart(
         ObservedPart source, Function<List<?>, Object> collector, Map<Integer, Object> recent)
         implements ObservedPart {
 

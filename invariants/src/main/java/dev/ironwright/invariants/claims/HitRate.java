@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /// Lookups are counted only during a sample of the misses, because workers would contend for the
 /// counter. Hit rates tend to rise as a search grows, so a low rate expires, and is measured again
 /// after twice as many misses.
-final class HitRate {
+public final class HitRate {
 
     /// The number of misses in a sample. The first sample starts after as many.
     private static final int SAMPLE = 1 << 13;
@@ -33,7 +33,7 @@ final class HitRate {
     /// Not synchronized, because an approximate count is sufficient.
     private long lookups;
 
-    HitRate(Optimizations mode, int minLookupsPerMiss) {
+    public HitRate(Optimizations mode, int minLookupsPerMiss) {
         sample = mode.threshold(SAMPLE, 8);
         countedOneIn = mode.isEager() ? 1 : COUNTED_ONE_IN;
         expiry = mode.isEager() ? 4 : EXPIRY;
@@ -41,13 +41,13 @@ final class HitRate {
         this.minLookupsPerMiss = minLookupsPerMiss;
     }
 
-    void countLookup() {
+    public void countLookup() {
         if (counting) {
             lookups++;
         }
     }
 
-    synchronized void countMiss() {
+    public synchronized void countMiss() {
         misses++;
         if (misses == nextSample) {
             lookups = 0;
@@ -61,7 +61,7 @@ final class HitRate {
     }
 
     /// Returns true if the cache should be bypassed this time.
-    boolean isLow() {
+    public boolean isLow() {
         if (low && ThreadLocalRandom.current().nextInt(countedOneIn) == 0) {
             countBypasses();
         }

@@ -122,7 +122,7 @@ public final class ObservedParts {
     }
 
     /// Returns the part that supplies the candidates for a witness.
-    ObservedPart candidates(Component witness) {
+    public ObservedPart candidates(Component witness) {
         synchronized (tables) {
             return candidates.computeIfAbsent(witness, this::createCandidatePart);
         }
@@ -161,7 +161,7 @@ public final class ObservedParts {
     }
 
     /// Returns the abstraction function of a refinement.
-    Abstraction abstraction(ClaimType refinement) {
+    public Abstraction abstraction(ClaimType refinement) {
         return abstractions.apply(refinement);
     }
 

@@ -13,7 +13,7 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.explorer.tables.FewBits;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.invariants.fixtures.Executions;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.protocols.Network;

@@ -19,7 +19,7 @@ import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.RandomGossip;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.invariants.fixtures.Executions;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;

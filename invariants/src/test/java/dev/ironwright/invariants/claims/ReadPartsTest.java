@@ -10,11 +10,13 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.invariants.fixtures.Couriers;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,88 +34,94 @@ import java.util.stream.LongStream;
 /// Tests that caching claims by the fields that they read preserves their results.
 class ReadPartsTest {
 
-    private static final int NEVER = Integer.MAX_VALUE;
-    private static final int STATES = 500;
+    private static final int UNREACHABLE_THRESHOLD = Integer.MAX_VALUE;
+    private static final int MAX_STATES = 500;
 
     @Test
-    void fewerTuplesAreAskedAboutWhereClaimsReadParts() {
+    void readTrackingReducesEvaluationsOfClaimsThatReadFewFields() {
         var instance =
                 Model.of(Couriers.class)
                         .within(Map.of(), Optional.of(Network.UNORDERED_DUPLICATING));
-        var asked = assertAgreement(instance);
+        var counts = assertAgreement(instance);
         for (var claim : List.of("NotAllInOnePlace", "OneActs", "SomebodyIsWhereTheShoutWas")) {
-            int place = instance.model().claims().indexOf(instance.model().claim(claim).get());
+            int claimIndex = instance.model().claims().indexOf(instance.model().claim(claim).get());
             assertTrue(
-                    5 * asked.byParts[place] < asked.byViews[place],
-                    () -> claim + ": " + asked.byParts[place] + " of " + asked.byViews[place]);
+                    5 * counts.tracked[claimIndex] < counts.untracked[claimIndex],
+                    () ->
+                            claim
+                                    + ": "
+                                    + counts.tracked[claimIndex]
+                                    + " of "
+                                    + counts.untracked[claimIndex]);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void randomClaimsSayTheSame(Network network) {
+    void randomClaimsGiveTheSameResultsWithAndWithoutReadTracking(Network network) {
         Sweeps.inParallel(
-                LongStream.range(0, 25),
+                LongStream.range(Seeds.of(0), Seeds.of(25)),
                 network,
                 (it, seed) -> assertAgreement(RandomProtocols.instance(seed, it)));
     }
 
-    /// How many tuples each claim was asked about.
+    /// The number of tuples evaluated for each claim, with and without read tracking.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Asked(long[] byParts, long[] byViews) {}
+    private record EvaluationCounts(long[] tracked, long[] untracked) {}
 
-    /// Goes through the states and asks both of each step that leads on from one where all is right.
-    private static Asked assertAgreement(Instance instance) {
+    /// Explores the states that violate no claim, and asserts that monitors with and without read
+    /// tracking give the same results for every step from them.
+    private static EvaluationCounts assertAgreement(Instance instance) {
         var tables = new Tables(instance);
         var settings = CacheSettings.of(tables.optimizations());
-        var byParts = new Claims(tables, settings.withTrackingThreshold(0));
-        var byViews = new Claims(tables, settings.withTrackingThreshold(NEVER));
+        var tracked = new Claims(tables, settings.withTrackingThreshold(0));
+        var untracked = new Claims(tables, settings.withTrackingThreshold(UNREACHABLE_THRESHOLD));
         var seen = new HashSet<ImmutableIntArray>();
-        var waiting = new ArrayDeque<int[]>();
+        var frontier = new ArrayDeque<int[]>();
         for (var state : tables.initial()) {
-            if (byViews.violation(Arrival.at(state)) == Monitor.NONE
-                    && byParts.violation(Arrival.at(state)) == Monitor.NONE
+            if (untracked.violation(Arrival.at(state)) == Monitor.NONE
+                    && tracked.violation(Arrival.at(state)) == Monitor.NONE
                     && seen.add(ImmutableIntArray.copyOf(state))) {
-                waiting.add(state);
+                frontier.add(state);
             }
         }
         var rows = new Row[tables.rowsAtMost()];
-        while (!waiting.isEmpty() && seen.size() < STATES) {
-            var before = waiting.remove();
+        while (!frontier.isEmpty() && seen.size() < MAX_STATES) {
+            var before = frontier.remove();
             int count = tables.rowsOf(before, rows);
             for (var row : Arrays.asList(rows).subList(0, count)) {
                 for (int i = 0; i < row.size(); i++) {
                     var step = new Arrival(tables.width());
                     tables.apply(before, row, i, step);
-                    int broken = byViews.stepViolation(step);
-                    assertEquals(broken, byParts.stepViolation(step));
-                    assertSameStep(broken, byParts, before, row.event(i).id(), step);
-                    assertEquals(byViews.violation(step), byParts.nextViolation(step));
-                    assertEquals(byViews.violation(step), byParts.violation(step));
-                    assertEquals(byViews.metBy(step.state()), byParts.metBy(step.state()));
-                    if (byViews.violation(step) == Monitor.NONE
-                            && byViews.admits(step)
+                    int violatedClaim = untracked.stepViolation(step);
+                    assertEquals(violatedClaim, tracked.stepViolation(step));
+                    assertSameStep(violatedClaim, tracked, before, row.event(i).id(), step);
+                    assertEquals(untracked.violation(step), tracked.nextViolation(step));
+                    assertEquals(untracked.violation(step), tracked.violation(step));
+                    assertEquals(untracked.metBy(step.state()), tracked.metBy(step.state()));
+                    if (untracked.violation(step) == Monitor.NONE
+                            && untracked.admits(step)
                             && seen.add(ImmutableIntArray.copyOf(step.state()))) {
-                        waiting.add(step.state().clone());
+                        frontier.add(step.state().clone());
                     }
                 }
             }
         }
-        return new Asked(byParts.tuples(), byViews.tuples());
+        return new EvaluationCounts(tracked.tuples(), untracked.tuples());
     }
 
-    /// Asks as a search does: not again what is known to be right in the same context.
+    /// Checks a step through the step cache, as a search does, and asserts the expected result.
     private static void assertSameStep(
-            int broken, Claims claims, int[] before, int event, Arrival step) {
+            int violatedClaim, Claims claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);
         if (!claims.allowsStuttering(context, before)) {
             return;
         }
         if (context != Monitor.NONE && BitSet.valueOf(claims.rightEvents(context)).get(event + 1)) {
-            assertEquals(Monitor.NONE, broken);
+            assertEquals(Monitor.NONE, violatedClaim);
         }
-        assertEquals(broken, claims.changeViolation(step));
-        if (context != Monitor.NONE && broken == Monitor.NONE) {
+        assertEquals(violatedClaim, claims.changeViolation(step));
+        if (context != Monitor.NONE && violatedClaim == Monitor.NONE) {
             claims.right(context, event);
         }
     }

@@ -3,7 +3,7 @@ package dev.ironwright.cluster;
 import dev.ironwright.explorer.cluster.ValueCoding;
 import dev.ironwright.explorer.internal.distributed.ClusterMember;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.loader.PortableInstance;
 
 import org.apache.spark.util.SerializableConfiguration;

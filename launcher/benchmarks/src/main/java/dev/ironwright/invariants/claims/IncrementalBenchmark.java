@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.loader.Loader;

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.claims;
 
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.invariants.Constrained;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.Claim;
 
 import org.jspecify.annotations.Nullable;

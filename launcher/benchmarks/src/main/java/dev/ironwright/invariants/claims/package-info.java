@@ -1,4 +1,4 @@
-/// Benchmarks of invariant evaluation that need access to package-private members.
+/// Benchmarks of invariant evaluation.
 @NullMarked
 package dev.ironwright.invariants.claims;
 

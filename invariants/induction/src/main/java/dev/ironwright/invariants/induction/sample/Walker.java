@@ -9,7 +9,7 @@ import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.explorer.tables.Values;
-import dev.ironwright.invariants.claims.Claims;
+import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.formula.Facts;
 import dev.ironwright.invariants.induction.formula.SecondCopy;

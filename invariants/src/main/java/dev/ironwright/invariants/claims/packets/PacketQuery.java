@@ -1,0 +1,130 @@
+package dev.ironwright.invariants.claims.packets;
+
+import dev.ironwright.explorer.rows.PacketSet;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+
+/// A search that a claim made in a `Packets` component, and its answer. The predicate is applied
+/// once to each packet, so answering the search for another set takes a few mask operations.
+final class PacketQuery {
+
+    /// The predicate failed for some packet.
+    private static final int UNKNOWN = -1;
+
+    /// No packet matches.
+    private static final int NO_MATCH = 0;
+
+    /// Some packets match, and all of them have bits.
+    private static final int MATCH_WITH_BIT = 1;
+
+    /// A packet without a bit matches.
+    private static final int MATCH_WITHOUT_BIT = 2;
+
+    /// A pure predicate on packets.
+    @FunctionalInterface
+    interface Test {
+        /// The result if the predicate cannot be applied to some packet.
+        long FAILED = -1;
+
+        /// Returns those of the given packets of a word that match, or [#FAILED].
+        long matching(int word, long packets);
+    }
+
+    private final Test matches;
+    private final @Nullable PacketQuery broader;
+    private final boolean needsAllMatches;
+
+    /// For each word of a [PacketSet], the packets that were tested and those that match.
+    private volatile long[] masks = {};
+
+    private boolean found;
+    private long[] expected = {};
+
+    /// @param broader a query that is shared between evaluations, and matches every packet that this one does
+    /// @param needsAllMatches whether the answer is all matching packets, rather than whether there is one
+    PacketQuery(Test matches, @Nullable PacketQuery broader, boolean needsAllMatches) {
+        this.broader = broader;
+        this.matches = matches;
+        this.needsAllMatches = needsAllMatches;
+    }
+
+    /// Records the answer for the set in which the claim searched. Returns false if the query
+    /// cannot be repeated.
+    boolean recordResult(PacketSet packets) {
+        int result = classify(packets);
+        found = result != NO_MATCH;
+        expected = new long[packets.words()];
+        Arrays.setAll(expected, i -> packets.word(i) & matching(i));
+        return result != UNKNOWN && (!needsAllMatches || result != MATCH_WITHOUT_BIT);
+    }
+
+    /// Returns true if the query has the recorded answer in this set.
+    boolean hasSameResult(PacketSet packets) {
+        int result = classify(packets);
+        if (result == UNKNOWN || found != (result != NO_MATCH)) {
+            return false;
+        }
+        return !needsAllMatches || result != MATCH_WITHOUT_BIT && hasSameMatches(packets);
+    }
+
+    private boolean hasSameMatches(PacketSet packets) {
+        for (int i = 0; i < Math.max(packets.words(), expected.length); i++) {
+            if ((packets.word(i) & matching(i)) != (i < expected.length ? expected[i] : 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns the packets of a word to which the predicate has been applied.
+    long tested(int word) {
+        var current = masks;
+        return 2 * word < current.length ? current[2 * word] : 0;
+    }
+
+    /// Returns the tested packets of a word that match.
+    long matching(int word) {
+        var current = masks;
+        return 2 * word < current.length ? current[2 * word + 1] : 0;
+    }
+
+    private int classify(PacketSet packets) {
+        int result = NO_MATCH;
+        for (int i = 0; i < packets.words(); i++) {
+            long present = packets.word(i);
+            if ((present & ~tested(i)) != 0 && !test(i, present)) {
+                return UNKNOWN;
+            }
+            result = (present & matching(i)) != 0 ? MATCH_WITH_BIT : result;
+        }
+        for (int i = 0; i < packets.listed(); i++) {
+            long matched = matches.matching(packets.listed(i) >>> 6, 1L << packets.listed(i));
+            if (matched == Test.FAILED) {
+                return UNKNOWN;
+            }
+            result = matched != 0 ? MATCH_WITHOUT_BIT : result;
+        }
+        return result;
+    }
+
+    /// Applies the predicate to the untested packets of a word. Returns false if that fails.
+    private synchronized boolean test(int word, long present) {
+        var updated = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
+        if (broader != null
+                && ((present & ~broader.tested(word)) == 0 || broader.test(word, present))) {
+            // In this order, a concurrent test can only add packets to the second mask.
+            updated[2 * word] |= broader.tested(word) & ~broader.matching(word);
+        }
+        long untested = present & ~updated[2 * word];
+        long matching = untested == 0 ? 0 : matches.matching(word, untested);
+        if (matching == Test.FAILED) {
+            return false;
+        }
+        updated[2 * word] |= present;
+        updated[2 * word + 1] |= matching;
+        masks = updated;
+        return true;
+    }
+}

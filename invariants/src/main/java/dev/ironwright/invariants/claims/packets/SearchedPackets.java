@@ -1,0 +1,237 @@
+package dev.ironwright.invariants.claims.packets;
+
+import dev.ironwright.explorer.rows.PacketSet;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.RecordingList;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The list of a `Packets` component during one evaluation, which records how the claim reads it.
+///
+/// `contains`, `isEmpty`, and streams that start with `filter` or end with a match operation
+/// become [PacketQuery]s, provided that their functions capture only immutable values. Any other
+/// access reads the entire list.
+final class SearchedPackets extends AbstractList<Packet<?>> implements RecordingList, RandomAccess {
+
+    /// The result of a stream stage for a packet that an earlier filter has removed.
+    private static final Object REMOVED = new Object();
+
+    private final Tables tables;
+    private final PacketFilters filters;
+    private final Immutability immutability;
+
+    // Both are emptied when the evaluation ends, because retained functions can refer to this list.
+    private List<? extends Packet<?>> packets;
+    private List<PacketQuery> queries = new ArrayList<>();
+    private boolean finished;
+
+    /// True if the claim has read the entire list, or a retained function has accessed it at all.
+    private volatile boolean readEntirely;
+
+    /// @param input another input of the evaluation, which is known to be immutable
+    SearchedPackets(Tables tables, PacketFilters filters, Packets<?> all, @Nullable Object input) {
+        this.tables = tables;
+        this.filters = filters;
+        packets = all.all();
+        immutability = new Immutability(tables.instance().bounds(), input);
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    Packets<?> packets() {
+        return new Packets(this);
+    }
+
+    /// Ends the evaluation, and returns the queries on which it depended, or empty if it depended
+    /// on the entire list.
+    ///
+    /// @param inFlight all packets of the state
+    Optional<List<PacketQuery>> finish(PacketSet inFlight) {
+        assert !finished : "a list records a single evaluation";
+        finished = true;
+        var all = List.copyOf(queries);
+        packets = List.of();
+        queries = List.of();
+        boolean repeatable =
+                !readEntirely && all.stream().allMatch(it -> it.recordResult(inFlight));
+        return repeatable ? Optional.of(all) : Optional.empty();
+    }
+
+    /// A retained predicate that reads this list fails, so that the claim is evaluated again.
+    private long matching(Predicate<Packet<?>> matches, int word, long candidates) {
+        long matching = filters.matching(matches, word, candidates);
+        return readEntirely ? PacketQuery.Test.FAILED : matching;
+    }
+
+    private void recordQuery(
+            Predicate<Packet<?>> matches, PacketQuery broader, boolean needsAllMatches) {
+        // On an ordered network, equal sets of packets can be listed in different orders.
+        if (finished || needsAllMatches && tables.instance().setup().network().ordered()) {
+            readEntirely = true;
+        } else {
+            queries.add(
+                    new PacketQuery(
+                            (word, candidates) -> matching(matches, word, candidates),
+                            broader,
+                            needsAllMatches));
+        }
+    }
+
+    @Override
+    public List<? extends Packet<?>> source() {
+        return packets;
+    }
+
+    @Override
+    public Packet<?> get(int index) {
+        readEntirely = true;
+        return packets.get(index);
+    }
+
+    @Override
+    public int size() {
+        readEntirely = true;
+        return packets.size();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        recordQuery(_ -> true, filters.allOfType(), false);
+        return packets.isEmpty();
+    }
+
+    @Override
+    public boolean contains(@Nullable Object wanted) {
+        if (wanted != null && immutability.isImmutable(wanted)) {
+            recordQuery(wanted::equals, filters.allOfType(), false);
+        } else {
+            readEntirely = true;
+        }
+        return packets.contains(wanted);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public Stream<Packet<?>> stream() {
+        if (finished) {
+            readEntirely = true;
+        }
+        return (Stream<Packet<?>>)
+                new Stage(packets.stream(), packet -> packet, false, null).proxy();
+    }
+
+    /// A stream of the packets after some pure `filter` and `map` operations.
+    private final class Stage implements InvocationHandler {
+
+        private final Stream<?> stream;
+
+        /// Returns the element that a packet becomes, or [#REMOVED].
+        private final Function<Packet<?>, @Nullable Object> element;
+
+        private final boolean filtered;
+
+        /// A shared query that includes the remaining packets; null before the first operation.
+        private final @Nullable PacketQuery broader;
+
+        Stage(
+                Stream<?> stream,
+                Function<Packet<?>, @Nullable Object> element,
+                boolean filtered,
+                @Nullable PacketQuery broader) {
+            this.broader = broader;
+            this.stream = stream;
+            this.element = element;
+            this.filtered = filtered;
+        }
+
+        private PacketQuery broader() {
+            return broader == null ? filters.allOfType() : broader;
+        }
+
+        Stream<?> proxy() {
+            return (Stream<?>)
+                    Proxy.newProxyInstance(
+                            SearchedPackets.class.getClassLoader(),
+                            new Class<?>[] {Stream.class},
+                            this);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+                throws Throwable {
+            var function = arguments != null && arguments.length == 1 ? arguments[0] : null;
+            switch (function != null && immutability.isImmutable(function)
+                    ? method.getName()
+                    : "") {
+                case "filter" -> {
+                    var test = (Predicate<Object>) Objects.requireNonNull(function);
+                    return new Stage(
+                                    stream.filter(test),
+                                    followedBy(it -> test.test(it) ? it : REMOVED),
+                                    true,
+                                    broader == null ? filters.queryCovering(test) : broader)
+                            .proxy();
+                }
+                case "map" -> {
+                    var mapper = (Function<Object, Object>) Objects.requireNonNull(function);
+                    return new Stage(stream.map(mapper), followedBy(mapper), filtered, broader())
+                            .proxy();
+                }
+                case "anyMatch", "noneMatch" ->
+                        recordMatchQuery(
+                                (Predicate<Object>) Objects.requireNonNull(function), true);
+                case "allMatch" ->
+                        recordMatchQuery(
+                                (Predicate<Object>) Objects.requireNonNull(function), false);
+                default -> recordRemainingPackets();
+            }
+            try {
+                return method.invoke(stream, arguments);
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNull(e.getCause());
+            }
+        }
+
+        // A stream can have null elements, which the claim's own function then receives.
+        @SuppressWarnings({"ReferenceEquality", "NullAway"})
+        private Function<Packet<?>, @Nullable Object> followedBy(Function<Object, Object> next) {
+            var previous = element; // The result must not retain the stream.
+            return packet -> {
+                var value = previous.apply(packet);
+                return value == REMOVED ? REMOVED : next.apply(value);
+            };
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private void recordMatchQuery(Predicate<Object> test, boolean wanted) {
+            var matching = followedBy(it -> test.test(it) == wanted ? it : REMOVED);
+            recordQuery(packet -> matching.apply(packet) != REMOVED, broader(), false);
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        private void recordRemainingPackets() {
+            if (filtered) {
+                var remaining = element;
+                recordQuery(packet -> remaining.apply(packet) != REMOVED, broader(), true);
+            } else {
+                readEntirely = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.ironwright.invariants.claims;
+
+import com.google.common.collect.Sets;
+
+import dev.ironwright.explorer.ids.GrowingArray;
+import dev.ironwright.explorer.ids.PairMap;
+import dev.ironwright.invariants.claims.monitor.Claims;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Inspects and corrupts the caches of a monitor through reflection, so that the caches need no
+/// methods for tests.
+final class CacheInternals {
+
+    /// Wrong entries are planted for all ids below this one.
+    private static final int PLANTED_IDS = 64;
+
+    /// The value that the caches store for a passing result.
+    private static final int HOLDS = 0;
+
+    private final List<Object> objects = new ArrayList<>();
+
+    /// Collects the objects that the monitor can reach at this moment.
+    CacheInternals(Claims claims) {
+        var visited = Sets.newIdentityHashSet();
+        var pending = new ArrayDeque<Object>(List.of(claims));
+        while (!pending.isEmpty()) {
+            var next = pending.remove();
+            objects.add(next);
+            referencesOf(next).filter(Objects::nonNull).filter(visited::add).forEach(pending::add);
+        }
+    }
+
+    private static Stream<?> referencesOf(Object object) {
+        return switch (object) {
+            case Object[] array -> Stream.of(array);
+            case Collection<?> collection -> collection.stream();
+            case Map<?, ?> map -> map.values().stream();
+            case ClaimEvaluator _ -> Stream.empty();
+            default ->
+                    object instanceof GrowingArray<?>
+                                    || object.getClass()
+                                            .getName()
+                                            .startsWith(ClaimCache.class.getPackageName())
+                            ? fieldsOf(object).map(field -> read(field, object))
+                            : Stream.empty();
+        };
+    }
+
+    private static Stream<Field> fieldsOf(Object object) {
+        return Stream.<Class<?>>iterate(
+                        object.getClass(),
+                        type -> !type.getModule().isNamed(),
+                        Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    private static Object read(Field field, Object object) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError(field.toString(), e);
+        }
+    }
+
+    private Stream<Object> instancesOf(String className) {
+        return objects.stream().filter(it -> it.getClass().getName().endsWith("." + className));
+    }
+
+    /// Returns the value of a field in every instance of a class.
+    private <T> Stream<T> valuesOf(String className, String fieldName, Class<T> type) {
+        return instancesOf(className)
+                .map(owner -> {
+                    var field = fieldsOf(owner).filter(it -> it.getName().equals(fieldName));
+                    return type.cast(read(field.findFirst().orElseThrow(), owner));
+                });
+    }
+
+    private Stream<BitMatrix> bitMatrices(ClaimCache cache) {
+        return switch (cache) {
+            case PASSING_PAIRS -> valuesOf("PassingPairs", "passed", BitMatrix.class);
+            case SLOT_PAIRS -> valuesOf("SlotPairCheck", "passed", BitMatrix.class);
+            case PACKET_MASKS -> valuesOf("PacketTupleCheck", "passed", BitMatrix.class);
+            case STEPS -> valuesOf("StepCache$Generation", "holds", BitMatrix.class);
+            default -> throw new IllegalArgumentException(cache + " has no bit matrix");
+        };
+    }
+
+    private Stream<PairMap> resultMaps(ClaimCache cache) {
+        return cache == ClaimCache.REFINEMENTS
+                ? valuesOf("RefinementTable", "verdicts", PairMap.class)
+                : valuesOf("GroupResultCache", "resultsByPart", Object.class)
+                        .flatMap(maps -> ((List<?>) maps).stream())
+                        .map(PairMap.class::cast);
+    }
+
+    private Stream<Object[][]> checksByEvent() {
+        return valuesOf("HostGroups$ChecksByEvent", "checks", Object[][].class);
+    }
+
+    /// Returns true if a cache contains at least one entry.
+    boolean hasEntries(ClaimCache cache) {
+        return switch (cache) {
+            case PASSING_PAIRS, SLOT_PAIRS, PACKET_MASKS, STEPS ->
+                    bitMatrices(cache)
+                            .anyMatch(bits -> ids().anyMatch(row -> bits.row(row).length > 0));
+            case GROUP_RESULTS, REFINEMENTS -> resultMaps(cache).anyMatch(map -> map.size() > 0);
+            case HOST_GROUPS -> checksByEvent().anyMatch(checks -> checks[0] != null);
+            case READ_TRACKING -> instancesOf("SlotProjection").findAny().isPresent();
+            case PACKET_SEARCHES -> instancesOf("SearchCache$Result").findAny().isPresent();
+        };
+    }
+
+    /// Adds entries that make a cache report that claims hold, whether or not they do.
+    void plantWrongEntries(ClaimCache cache) {
+        switch (cache) {
+            case PASSING_PAIRS, SLOT_PAIRS, PACKET_MASKS, STEPS ->
+                    bitMatrices(cache)
+                            .forEach(bits ->
+                                    ids().forEach(row -> ids().forEach(bit -> bits.add(row, bit))));
+            case GROUP_RESULTS, REFINEMENTS ->
+                    resultMaps(cache).forEach(CacheInternals::fillWithPasses);
+            case HOST_GROUPS ->
+                    checksByEvent()
+                            .forEach(checks ->
+                                    Arrays.setAll(
+                                            checks,
+                                            i ->
+                                                    checks[i] == null
+                                                            ? null
+                                                            : Arrays.copyOf(checks[i], 0)));
+            case READ_TRACKING ->
+                    valuesOf("SlotProjection", "idsByValue", int[].class)
+                            .forEach(projections -> Arrays.fill(projections, 1));
+            case PACKET_SEARCHES ->
+                    instancesOf("SearchCache").forEach(CacheInternals::putPassesWithoutSearches);
+        }
+    }
+
+    private static IntStream ids() {
+        return IntStream.range(0, PLANTED_IDS);
+    }
+
+    private static void fillWithPasses(PairMap results) {
+        ids().forEach(first ->
+                ids().filter(second -> results.get(first, second) == PairMap.ABSENT)
+                        .forEach(second -> results.put(first, second, HOLDS)));
+    }
+
+    /// Stores few results, because a search cache is cleared at 32 when thresholds are minimal.
+    private static void putPassesWithoutSearches(Object cache) {
+        try {
+            var put =
+                    cache.getClass()
+                            .getDeclaredMethod(
+                                    "put", int.class, int.class, Optional.class, int.class);
+            put.setAccessible(true);
+            for (int hostState = 0; hostState < 12; hostState++) {
+                put.invoke(cache, hostState, 0, Optional.of(List.of()), HOLDS);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("SearchCache.put", e);
+        }
+    }
+}
