@@ -387,7 +387,8 @@ public final class ClaimEvaluator {
         };
     }
 
-    /// Equivalent to [Conjunction#holds], but also counts the true premises.
+    /// Returns true if all parts of a conjunction hold, like [Conjunction#holds], and counts
+    /// how often each premise is true.
     private boolean allPartsHold(List<Part> parts) {
         for (var part : parts) {
             boolean applies = part.applies();
@@ -416,7 +417,8 @@ public final class ClaimEvaluator {
         return witness.isEmpty() || !((Witnessed) claim).accepts(witness.get());
     }
 
-    /// Tries identity first, which usually succeeds and reads no fields.
+    /// Returns true if the witness is one of the candidates. Compares by identity first, which
+    /// usually succeeds and reads no fields.
     @SuppressWarnings("ReferenceEquality")
     private static boolean isAmong(List<?> candidates, Object witness) {
         return candidates.stream().anyMatch(each -> each == witness)

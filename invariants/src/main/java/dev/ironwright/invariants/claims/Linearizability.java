@@ -101,7 +101,8 @@ public final class Linearizability {
                 withElement(config.results, client, Set.of()));
     }
 
-    /// Returns all configurations reachable by executing further operations.
+    /// Returns the given configurations and all that are reachable from them by executing
+    /// further operations.
     private static Set<Configuration> closure(Key key, Set<Configuration> configs) {
         var all = new LinkedHashSet<>(configs);
         var pending = new ArrayDeque<>(configs);

@@ -47,7 +47,9 @@ public final class ObservedParts {
         }
     }
 
-    /// Avoids `computeIfAbsent`, because creating an abstraction calls this method recursively.
+    /// Returns the cached parts for a component that does not range over single packets.
+    /// Avoids `computeIfAbsent`, because creating an abstraction calls this method
+    /// recursively.
     private List<ObservedPart> fixedParts(Component component) {
         var cached = partsByComponent.get(component);
         if (cached == null) {

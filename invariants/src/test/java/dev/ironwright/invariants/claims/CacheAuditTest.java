@@ -82,12 +82,16 @@ class CacheAuditTest {
     @EnumSource
     void plantedWrongEntriesTripTheAssertion(ClaimCache cache) {
         var settings = CacheSettings.of(Optimizations.EAGER).auditingEveryResult();
-assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(cache, seed, settings))); }
+        assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(cache, seed, settings)));
+    }
 
-@Test
-void defaultSampleDetectsPlantedWrongEntries() {
-var settings = CacheSettings.of(Optimizations.EAGER);
-assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(ClaimCache.PACKET_MASKS, seed, settings))); }
+    @Test
+    void defaultSampleDetectsPlantedWrongEntries() {
+        var settings = CacheSettings.of(Optimizations.EAGER);
+        assertTrue(
+                IntStream.range(0, SEEDS)
+                        .anyMatch(seed -> auditFails(ClaimCache.PACKET_MASKS, seed, settings)));
+    }
 
     private static boolean auditFails(ClaimCache cache, int seed, CacheSettings settings) {
         var tables = new Tables(RandomClaims.using(cache, seed), Optimizations.EAGER);
@@ -96,7 +100,7 @@ assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(ClaimCache.PACK
                 (Monitor)
                         Proxy.newProxyInstance(
                                 Monitor.class.getClassLoader(),
-                                new Class<?>[] {Monitor.class},
+                                Claims.class.getInterfaces(),
                                 handler);
         var _ =
                 Explorer.explore(

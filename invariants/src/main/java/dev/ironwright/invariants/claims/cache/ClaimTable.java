@@ -2,7 +2,6 @@ package dev.ironwright.invariants.claims.cache;
 
 import com.google.common.collect.ObjectArrays;
 
-import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheAudit;
@@ -12,6 +11,7 @@ import dev.ironwright.invariants.claims.ClaimTuples;
 import dev.ironwright.invariants.claims.FalseTuple;
 import dev.ironwright.invariants.claims.ObservedPart;
 import dev.ironwright.invariants.claims.PreparedClaim;
+import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.invariants.claims.packets.PacketChecks;
 import dev.ironwright.invariants.claims.packets.PacketClaim;
 import dev.ironwright.protocols.Claim;

@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.claims.monitor;
 
-import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.partialorder.ClaimVisibility;
 import dev.ironwright.explorer.partialorder.LocalGraph;
@@ -17,6 +16,7 @@ import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
 import dev.ironwright.invariants.claims.FalseTuple;
+import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.invariants.claims.cache.CacheContext;
 import dev.ironwright.invariants.claims.cache.ClaimQueries;
 import dev.ironwright.invariants.claims.cache.ClaimTable;
