@@ -28,10 +28,10 @@ public enum Colour {
                     Arrays.stream(values())
                             .filter(colour -> colour.name().equalsIgnoreCase(constant.name()))
                             .findFirst()
-                            .orElseGet(() -> numbered(placeOf(constant) + 1L));
-            case Number number -> numbered(number.longValue());
-            case HostId host -> numbered(host.index() + 1L);
-            case Boolean is -> is ? GREEN : GRAY;
+                            .orElseGet(() -> forNumber(ordinalOf(constant) + 1L));
+            case Number number -> forNumber(number.longValue());
+            case HostId host -> forNumber(host.index() + 1L);
+            case Boolean flag -> flag ? GREEN : GRAY;
             default ->
                     throw new IllegalArgumentException(
                             ("the value %s has no colour; pass a Colour, a number, a"
@@ -40,12 +40,12 @@ public enum Colour {
         };
     }
 
-    private static int placeOf(Enum<?> constant) {
+    private static int ordinalOf(Enum<?> constant) {
         return Arrays.asList(constant.getDeclaringClass().getEnumConstants()).indexOf(constant);
     }
 
-    /// 0 is gray, and no other number is.
-    private static Colour numbered(long number) {
+    /// Returns gray for 0, and cycles through the other colours for all other numbers.
+    private static Colour forNumber(long number) {
         var others = Arrays.asList(values()).subList(1, values().length);
         return number == 0 ? GRAY : others.get(Math.floorMod(number - 1, others.size()));
     }

@@ -86,12 +86,12 @@ public record Faults(
     public Faults {
         crashes = List.copyOf(crashes);
         kinds = Sets.immutableEnumSet(kinds);
-        crashes.forEach(each -> notNegative("crashes", each.most));
-        notNegative("drops", drops);
-        notNegative("duplicates", duplicates);
-        notNegative("partitions", partitions);
-        clocks.ifPresent(each -> notNegative("last", each.last));
-        clocks.ifPresent(each -> notNegative("skew", each.skew));
+        crashes.forEach(each -> requireNonNegative("crashes", each.most));
+        requireNonNegative("drops", drops);
+        requireNonNegative("duplicates", duplicates);
+        requireNonNegative("partitions", partitions);
+        clocks.ifPresent(each -> requireNonNegative("last", each.last));
+        clocks.ifPresent(each -> requireNonNegative("skew", each.skew));
     }
 
     /// Creates a fault model whose partitions are all complete.
@@ -104,7 +104,7 @@ public record Faults(
         this(crashes, drops, duplicates, partitions, clocks, Set.of(Partition.COMPLETE));
     }
 
-    private static void notNegative(String name, int value) {
+    private static void requireNonNegative(String name, int value) {
         if (value < 0) {
             throw new IllegalArgumentException(
                     "the fault setting %s is %d; use 0 or more".formatted(name, value));
@@ -120,18 +120,18 @@ public record Faults(
     /// the host's state. Until it restarts, the host takes no steps and its packets stay in
     /// flight.
     public <H> Faults crashes(Class<H> state, int most, UnaryOperator<H> survives) {
-        return adding(new Crashes<>(state, most, survives));
+        return withCrashes(new Crashes<>(state, most, survives));
     }
 
     /// Like [#crashes(Class, int, UnaryOperator)], but a crash leaves any one of several states,
     /// for example with or without a write that was not yet synced. The list must not be empty.
     public <H> Faults crashesOneOf(Class<H> state, int most, Function<H, List<H>> outcomes) {
-        return adding(
+        return withCrashes(
                 new Crashes<>(
                         state, most, it -> outcomes.apply(it).getFirst(), Optional.of(outcomes)));
     }
 
-    private Faults adding(Crashes<?> added) {
+    private Faults withCrashes(Crashes<?> added) {
         var all = new ArrayList<>(crashes);
         all.add(added);
         return new Faults(all, drops, duplicates, partitions, clocks, kinds);
@@ -162,7 +162,7 @@ public record Faults(
     }
 
     private Faults partitions(int most, Set<Partition> added) {
-        notNegative("partitions", most);
+        requireNonNegative("partitions", most);
         if (partitions == 0 || added.containsAll(kinds)) {
             RepeatedSettings.replaces(most < partitions, "partitions");
             return new Faults(crashes, drops, duplicates, most, clocks, added);

@@ -40,7 +40,7 @@ public record Setup(
     /// @param start returns a host's possible initial states, with any initially sent messages
     public record Role<H>(Class<H> state, int hosts, Function<Local, Outcome<H>> start) {
 
-        private static final int MOST_HOSTS = 10_000;
+        private static final int MAX_HOSTS = 10_000;
 
         public Role {
             if (hosts < 0) {
@@ -48,10 +48,10 @@ public record Setup(
                         "the role %s has %d hosts; use 0 or more"
                                 .formatted(state.getSimpleName(), hosts));
             }
-            if (hosts > MOST_HOSTS) {
+            if (hosts > MAX_HOSTS) {
                 throw new IllegalArgumentException(
                         "a role can have at most %d hosts, but %s has %d; use fewer hosts"
-                                .formatted(MOST_HOSTS, state.getSimpleName(), hosts));
+                                .formatted(MAX_HOSTS, state.getSimpleName(), hosts));
             }
         }
 
@@ -153,7 +153,7 @@ public record Setup(
     /// Limits the packets in flight from one host to another: a step that exceeds it is blocked.
     public Setup capacity(int packets) {
         RepeatedSettings.replaces(Capacity.of(this).isPresent(), "capacity");
-        return assuming(List.of(new Capacity(packets)));
+        return withAssumptions(List.of(new Capacity(packets)));
     }
 
     /// Declares shared variables and their possible initial values.
@@ -190,7 +190,7 @@ public record Setup(
     /// Restricts the initial states to those in which `holds` is true for every pair of hosts
     /// in the role. Each pair is tested once, lower index first.
     public <H> Setup where(Class<H> role, BiPredicate<At<H>, At<H>> holds) {
-        return assuming(List.of(new PairAgreement<>(role, holds, caller())));
+        return withAssumptions(List.of(new PairAgreement<>(role, holds, caller())));
     }
 
     /// Returns the source location of the model's call to this class.
@@ -213,7 +213,7 @@ public record Setup(
     }
 
     private Setup symmetric(Symmetry symmetry) {
-        return assuming(List.of(symmetry));
+        return withAssumptions(List.of(symmetry));
     }
 
     /// Returns the declared symmetries.
@@ -226,7 +226,7 @@ public record Setup(
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup weaklyFair(Class<? extends Action<?>>... actions) {
-        return assuming(Stream.of(actions).<Fairness>map(Fairness.Weak::new).toList());
+        return withAssumptions(Stream.of(actions).<Fairness>map(Fairness.Weak::new).toList());
     }
 
     /// Assumes strong fairness for each action on each host: if it is enabled infinitely often,
@@ -234,72 +234,74 @@ public record Setup(
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup stronglyFair(Class<? extends Action<?>>... actions) {
-        return assuming(Stream.of(actions).<Fairness>map(Fairness.Strong::new).toList());
+        return withAssumptions(Stream.of(actions).<Fairness>map(Fairness.Strong::new).toList());
     }
 
     /// Assumes weak fairness for the disjunction of the actions, on each host.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup weaklyFairOneOf(Class<? extends Action<?>>... actions) {
-        return assuming(List.of(new Fairness.OneOf(List.of(actions), false, Optional.empty())));
+        return withAssumptions(
+                List.of(new Fairness.OneOf(List.of(actions), false, Optional.empty())));
     }
 
     /// Assumes strong fairness for the disjunction of the actions, on each host.
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup stronglyFairOneOf(Class<? extends Action<?>>... actions) {
-        return assuming(List.of(new Fairness.OneOf(List.of(actions), true, Optional.empty())));
+        return withAssumptions(
+                List.of(new Fairness.OneOf(List.of(actions), true, Optional.empty())));
     }
 
     /// Assumes weak fairness, on each host, for the steps whose action and state satisfy
     /// `when`.
     public <S, A extends Action<S>> Setup weaklyFairWhen(Class<A> action, BiPredicate<A, S> when) {
-        return assuming(List.of(Fairness.OneOf.when(action, when, false)));
+        return withAssumptions(List.of(Fairness.OneOf.when(action, when, false)));
     }
 
     /// Assumes strong fairness, on each host, for the steps whose action and state satisfy
     /// `when`.
     public <S, A extends Action<S>> Setup stronglyFairWhen(
             Class<A> action, BiPredicate<A, S> when) {
-        return assuming(List.of(Fairness.OneOf.when(action, when, true)));
+        return withAssumptions(List.of(Fairness.OneOf.when(action, when, true)));
     }
 
     /// Assumes that a packet that can be received infinitely often is eventually received.
     public Setup fairDelivery() {
-        return assuming(List.of(new Fairness.Delivery()));
+        return withAssumptions(List.of(new Fairness.Delivery()));
     }
 
     /// Assumes that every clock keeps ticking while it can.
     public Setup fairClocks() {
-        return assuming(List.of(new Fairness.Clocks()));
+        return withAssumptions(List.of(new Fairness.Clocks()));
     }
 
     /// Every crashed host eventually restarts.
     public Setup fairRestart() {
-        return assuming(List.of(new Fairness.Restart()));
+        return withAssumptions(List.of(new Fairness.Restart()));
     }
 
     /// Every partition eventually heals.
     public Setup fairHealing() {
-        return assuming(List.of(new Fairness.Healing()));
+        return withAssumptions(List.of(new Fairness.Healing()));
     }
 
     /// Declares these constraints or step constraints to be [assumptions][AssumedBound].
     @SafeVarargs
     @SuppressWarnings("varargs") // they are copied
     public final Setup assume(String reason, Class<? extends Claim>... bounds) {
-        return assuming(
+        return withAssumptions(
                 Stream.of(bounds).map(it -> new AssumedBound(Optional.of(it), reason)).toList());
     }
 
     /// Declares the end of time at the clocks' last tick to be an [assumption][AssumedBound].
     public Setup assumeLastTick(String reason) {
-        return assuming(List.of(new AssumedBound(Optional.empty(), reason)));
+        return withAssumptions(List.of(new AssumedBound(Optional.empty(), reason)));
     }
 
     /// Assumes round-robin scheduling, which makes every action of every host weakly fair.
     public Setup roundRobin() {
-        return assuming(List.of(new Fairness.RoundRobin()));
+        return withAssumptions(List.of(new Fairness.RoundRobin()));
     }
 
     /// Returns the fairness assumptions.
@@ -309,17 +311,18 @@ public record Setup(
 
     /// Adds these faults to those of earlier calls. A positive budget replaces an earlier one.
     public Setup faults(Faults possible) {
-        return replacing(faults().and(possible));
+        return withFaults(faults().and(possible));
     }
 
     /// Removes the faults of earlier calls, for a model that adapts another. Clocks remain.
     public Setup withoutFaults() {
-        return replacing(faults().clocks().map(new Faults()::clocks).orElseGet(Faults::new));
+        return withFaults(faults().clocks().map(new Faults()::clocks).orElseGet(Faults::new));
     }
 
-    private Setup replacing(Faults all) {
+    private Setup withFaults(Faults all) {
         var others = assumptions.stream().filter(each -> !(each instanceof Faults)).toList();
-        return new Setup(roles, network, shared, ghost, agreements, others).assuming(List.of(all));
+        return new Setup(roles, network, shared, ghost, agreements, others)
+                .withAssumptions(List.of(all));
     }
 
     /// Gives each host a clock that runs from 0 to `last`, with unlimited skew.
@@ -329,7 +332,7 @@ public record Setup(
 
     /// Gives each host a clock that runs from 0 to `last`. Any two differ by at most `skew`.
     public Setup clocks(int last, int skew) {
-        return replacing(faults().clocks(new Faults.Clocks(last, skew)));
+        return withFaults(faults().clocks(new Faults.Clocks(last, skew)));
     }
 
     /// Declares a role of external clients that use one request and one reply type; see
@@ -337,21 +340,21 @@ public record Setup(
     public Setup clients(
             Class<?> role, Class<? extends Message> request, Class<? extends Message> reply) {
         RepeatedSettings.report(clients().isPresent(), "clients", "is ignored. Use .programs(…)");
-        return assuming(List.of(new Clients(role, request, reply)));
+        return withAssumptions(List.of(new Clients(role, request, reply)));
     }
 
     /// Declares roles of external clients with custom logic, for protocols that need more than
     /// [#clients(Class, Class, Class)].
     public Setup programs(Class<? extends Conversation<?>> conversation, Class<?>... roles) {
         RepeatedSettings.report(programs().isPresent(), "programs", "is ignored. Merge the calls");
-        return assuming(List.of(new Programs(conversation, Set.of(roles))));
+        return withAssumptions(List.of(new Programs(conversation, Set.of(roles))));
     }
 
     /// Declares that the protocol recovers from lost packets and recognizes repeated client
     /// requests, whatever its network. Generated servers may then drop packets for a peer that is
     /// down. The declaration is trusted: check it with [Faults#drops] and [Faults#duplicates].
     public Setup handlingRetries() {
-        return assuming(List.of(new Deployment.HandlesRetries()));
+        return withAssumptions(List.of(new Deployment.HandlesRetries()));
     }
 
     /// Returns whether [#handlingRetries] was declared.
@@ -367,7 +370,7 @@ public record Setup(
     /// Declares that servers evict sessions with a [SessionTable]. Generated clients then derive
     /// request numbers from their clocks, so the numbers increase but are not consecutive.
     public Setup boundingSessions() {
-        return assuming(List.of(new Deployment.BoundsSessions()));
+        return withAssumptions(List.of(new Deployment.BoundsSessions()));
     }
 
     /// Returns whether [#boundingSessions] was declared.
@@ -378,7 +381,7 @@ public record Setup(
     /// Makes generated clients reject requests with more characters than this `int` parameter.
     public Setup requestLimit(String parameter) {
         RepeatedSettings.report(requestLimit().isPresent(), "requestLimit", "is ignored");
-        return assuming(List.of(new Deployment.RequestLimit(parameter)));
+        return withAssumptions(List.of(new Deployment.RequestLimit(parameter)));
     }
 
     /// Returns the name of the parameter that limits the length of requests.
@@ -414,7 +417,7 @@ public record Setup(
         return assumed(Faults.class).stream().findFirst().orElseGet(Faults::new);
     }
 
-    private Setup assuming(List<? extends Assumption> more) {
+    private Setup withAssumptions(List<? extends Assumption> more) {
         var all = new ArrayList<>(assumptions);
         all.addAll(more);
         return new Setup(roles, network, shared, ghost, agreements, all);

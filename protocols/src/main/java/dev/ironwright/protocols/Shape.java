@@ -64,15 +64,15 @@ public record Shape(
 
     /// Returns a copy at a 0-based grid position, which may be fractional.
     public Shape at(double column, double row) {
-        return placed(new Place.Cell(column, row));
+        return withPlace(new Place.Cell(column, row));
     }
 
     /// Returns a copy positioned on a circle with the other hosts of its role.
     public Shape onRing() {
-        return placed(new Place.Ring());
+        return withPlace(new Place.Ring());
     }
 
-    private Shape placed(Place wanted) {
+    private Shape withPlace(Place wanted) {
         return new Shape(form, label, parts, colour, filled, Optional.of(wanted));
     }
 }

@@ -9,35 +9,37 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Evaluates the `where` conditions of a setup on initial states.
+/// Evaluates the `condition` conditions of a setup on initial states.
 record StartConditions(Setup setup) {
 
     boolean allow(List<?> starts) {
-        return wheres().allMatch(where -> where.holds.test(starts));
+        return conditions().allMatch(condition -> condition.holds.test(starts));
     }
 
     Optional<StackTraceElement> excluding(List<? extends List<?>> starts) {
-        return wheres().filter(where -> starts.stream().noneMatch(where.holds))
+        return conditions()
+                .filter(condition -> starts.stream().noneMatch(condition.holds))
                 .findFirst()
-                .or(() -> wheres().findFirst())
-                .flatMap(Where::written);
+                .or(() -> conditions().findFirst())
+                .flatMap(Condition::location);
     }
 
-    /// A `where` condition and its source location.
-    private record Where(Optional<StackTraceElement> written, Predicate<List<?>> holds) {}
+    /// A `condition` condition and its source location.
+    private record Condition(Optional<StackTraceElement> location, Predicate<List<?>> holds) {}
 
-    private Stream<Where> wheres() {
+    private Stream<Condition> conditions() {
         return Stream.concat(
                 setup.agreements().stream()
-                        .map(each -> new Where(each.written(), starts -> holds(each, starts))),
+                        .map(each -> new Condition(each.written(), starts -> holds(each, starts))),
                 setup.assumptions().stream()
                         .filter(PairAgreement.class::isInstance)
                         .<PairAgreement<?>>map(PairAgreement.class::cast)
                         .map(each ->
-                                new Where(each.written(), starts -> holds(each, hosts(), starts))));
+                                new Condition(
+                                        each.written(), starts -> holds(each, hosts(), starts))));
     }
 
-    /// All hosts, role by role.
+    /// Returns the ids of all hosts, grouped by role in setup order.
     private List<HostId> hosts() {
         return setup.roles().stream()
                 .flatMap(role ->

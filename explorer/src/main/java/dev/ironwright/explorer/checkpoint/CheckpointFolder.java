@@ -43,7 +43,7 @@ public final class CheckpointFolder implements AutoCloseable {
     private static final String MANIFEST = "manifest";
     private static final String NEW_MANIFEST = "manifest.new";
 
-    private static final int HEADER = 8 + 4 + 8 + 4 + 4;
+    private static final int HEADER_BYTES = 8 + 4 + 8 + 4 + 4;
 
     private final Path folder;
     private final CheckpointLock lock;
@@ -59,11 +59,11 @@ public final class CheckpointFolder implements AutoCloseable {
         this.journalFile = journalFile;
     }
 
-    /// A folder for a search that begins.
+    /// Opens a folder for a new search.
     ///
-    /// @throws CheckpointException when it holds a checkpoint
+    /// @throws CheckpointException if it already contains a checkpoint
     public static CheckpointFolder create(Path folder) {
-        if (Files.exists(manifest(folder))) {
+        if (Files.exists(manifestPath(folder))) {
             throw new CheckpointException(
                     ("%s already contains a checkpoint. Continue with ./ironwright"
                                     + " resume %s, or overwrite it with --force.")
@@ -71,7 +71,7 @@ public final class CheckpointFolder implements AutoCloseable {
         }
         try {
             Folders.create(folder);
-            refuseForeign(folder);
+            rejectUnrelatedFiles(folder);
             var opened = open(folder);
             opened.lock.sign();
             if (opened.journalFile != null) {
@@ -83,8 +83,9 @@ public final class CheckpointFolder implements AutoCloseable {
         }
     }
 
-    /// Files of these names are replaced only where a search left them before its first checkpoint.
-    private static void refuseForeign(Path folder) throws IOException {
+    /// Throws if a new checkpoint would overwrite an unrelated file. Files in a signed folder
+    /// may be overwritten: a search left them before it wrote its first checkpoint.
+    private static void rejectUnrelatedFiles(Path folder) throws IOException {
         if (CheckpointLock.isSigned(folder)) {
             return;
         }
@@ -99,9 +100,9 @@ public final class CheckpointFolder implements AutoCloseable {
         }
     }
 
-    /// Deletes the files of a checkpoint, and others of their names.
+    /// Deletes the files of a checkpoint, or any other files with their names.
     ///
-    /// @throws CheckpointException when another search uses them
+    /// @throws CheckpointException if another search uses the folder
     public static void discard(Path folder) {
         if (!Files.isDirectory(folder)) {
             return;
@@ -118,7 +119,7 @@ public final class CheckpointFolder implements AutoCloseable {
         }
     }
 
-    /// The folder of a search that goes on.
+    /// Opens the folder of a search that is resumed.
     public static CheckpointFolder reopen(Path folder) {
         try {
             return open(folder);
@@ -144,11 +145,13 @@ public final class CheckpointFolder implements AutoCloseable {
 
     /// Returns the current manifest. Some remote file systems replace a file by deleting it and
     /// then renaming the new one, so a crash can leave only the latter.
-    private static Path manifest(Path folder) {
+    private static Path manifestPath(Path folder) {
         var manifest = folder.resolve(MANIFEST);
-        var fresh = folder.resolve(NEW_MANIFEST);
+        var newManifest = folder.resolve(NEW_MANIFEST);
         boolean remote = !folder.getFileSystem().equals(FileSystems.getDefault());
-        return remote && !Files.exists(manifest) && Files.exists(fresh) ? fresh : manifest;
+        return remote && !Files.exists(manifest) && Files.exists(newManifest)
+                ? newManifest
+                : manifest;
     }
 
     /// The file of the log.
@@ -156,7 +159,7 @@ public final class CheckpointFolder implements AutoCloseable {
         return folder.resolve("states");
     }
 
-    /// Adds to the journal, of which the manifest then tells.
+    /// Appends to the journal and syncs it. The entries count once a manifest includes them.
     public void append(ImmutableLongArray entries) throws IOException {
         var bytes = ByteBuffer.allocate(8 * entries.length()).order(ByteOrder.LITTLE_ENDIAN);
         entries.forEach(bytes::putLong);
@@ -188,29 +191,29 @@ public final class CheckpointFolder implements AutoCloseable {
         var out = new DataOutputStream(file);
         out.writeLong(MAGIC);
         out.writeInt(VERSION);
-        out.writeLong(hashes());
+        out.writeLong(hashFunctionId());
         out.writeInt(body.size());
-        out.writeInt(sum(body.toByteArray()));
+        out.writeInt(checksum(body.toByteArray()));
         body.writeTo(out);
-        var fresh = folder.resolve(NEW_MANIFEST);
-        Files.write(fresh, file.toByteArray());
-        Folders.syncFile(fresh);
+        var newManifest = folder.resolve(NEW_MANIFEST);
+        Files.write(newManifest, file.toByteArray());
+        Folders.syncFile(newManifest);
         Files.move(
-                fresh,
+                newManifest,
                 folder.resolve(MANIFEST),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
         Folders.sync(folder);
     }
 
-    private static int sum(byte[] bytes) {
+    private static int checksum(byte[] bytes) {
         var crc = new CRC32C();
         crc.update(bytes);
         return (int) crc.getValue();
     }
 
-    /// Identifies the hash function, to detect incompatible checkpoints.
-    private static long hashes() {
+    /// Returns a value that identifies the hash function, to detect incompatible checkpoints.
+    private static long hashFunctionId() {
         return StableHash.of(Manifest.class.getSimpleName());
     }
 
@@ -218,7 +221,7 @@ public final class CheckpointFolder implements AutoCloseable {
     ///
     /// @throws CheckpointException when there is none, or none that can be trusted
     public static Manifest read(Path folder) {
-        var path = manifest(folder);
+        var path = manifestPath(folder);
         if (!Files.exists(path)) {
             throw new CheckpointException(
                     ("there is no checkpoint in %s. Specify the folder that was passed to"
@@ -234,24 +237,24 @@ public final class CheckpointFolder implements AutoCloseable {
 
     private static Manifest read(Path path, byte[] bytes) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(bytes));
-        if (bytes.length < HEADER || in.readLong() != MAGIC) {
+        if (bytes.length < HEADER_BYTES || in.readLong() != MAGIC) {
             throw new CheckpointException(
                     ("%s is not an Ironwright checkpoint manifest. Check the folder name, or"
                                     + " start a new check.")
                             .formatted(path));
         }
         int version = in.readInt();
-        long hashes = in.readLong();
-        if (version != VERSION || hashes != hashes()) {
+        long hashFunction = in.readLong();
+        if (version != VERSION || hashFunction != hashFunctionId()) {
             throw new CheckpointException(
                     ("the checkpoint %s was written by another version of Ironwright (format %d;"
                          + " this version reads format %d). Resume it with that version.")
                             .formatted(path, version, VERSION));
         }
         int length = in.readInt();
-        int sum = in.readInt();
+        int expectedChecksum = in.readInt();
         var body = in.readAllBytes();
-        if (body.length != length || sum(body) != sum) {
+        if (body.length != length || checksum(body) != expectedChecksum) {
             throw CheckpointErrors.damaged("checksum mismatch in " + path);
         }
         return ManifestCoding.read(new DataInputStream(new ByteArrayInputStream(body)));
@@ -267,7 +270,7 @@ public final class CheckpointFolder implements AutoCloseable {
                                 .formatted(folder, journal.size(), position.journalBytes()));
             }
             journal.truncate(position.journalBytes());
-            var words = words();
+            var words = readJournalWords();
             if (journalSum() != position.journalSum()) {
                 throw CheckpointErrors.damaged("checksum mismatch in the journal in " + folder);
             }
@@ -277,7 +280,7 @@ public final class CheckpointFolder implements AutoCloseable {
         }
     }
 
-    private ImmutableLongArray words() throws IOException {
+    private ImmutableLongArray readJournalWords() throws IOException {
         var journal = journalFile();
         journal.position(0);
         var words = ImmutableLongArray.builder();

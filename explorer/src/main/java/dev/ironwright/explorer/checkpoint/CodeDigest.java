@@ -62,12 +62,13 @@ final class CodeDigest {
     /// The hash of one class file, and the classes that it refers to.
     ///
     /// @param opaque true if the class file does not determine the behaviour of the class
-    private record Part(HashCode hash, List<String> references, boolean opaque) {}
+    private record ClassDigest(HashCode hash, List<String> references, boolean opaque) {}
 
-    private static final Part MISSING = new Part(HashCode.fromInt(0), List.of(), false);
-    private static final Part OPAQUE = new Part(HashCode.fromInt(0), List.of(), true);
+    private static final ClassDigest MISSING =
+            new ClassDigest(HashCode.fromInt(0), List.of(), false);
+    private static final ClassDigest OPAQUE = new ClassDigest(HashCode.fromInt(0), List.of(), true);
 
-    private static final LoadingCache<ClassLoader, Map<String, Part>> PARTS =
+    private static final LoadingCache<ClassLoader, Map<String, ClassDigest>> CACHE =
             CacheBuilder.newBuilder()
                     .weakKeys()
                     .build(CacheLoader.from(() -> new ConcurrentHashMap<>()));
@@ -85,18 +86,18 @@ final class CodeDigest {
     /// Returns the digest of the root classes and of all classes that they refer to; empty if a
     /// root is missing, or if a class is unreadable or may read external input.
     static Optional<String> of(ClassLoader loader, SortedSet<String> roots) {
-        var parts = PARTS.getUnchecked(loader);
+        var classDigests = CACHE.getUnchecked(loader);
         var seen = new TreeSet<>(roots);
         var queue = new ArrayDeque<>(roots);
         var digest = Hashing.sha256().newHasher().putInt(SEMANTICS).putInt(roots.size());
         while (!queue.isEmpty()) {
             var name = queue.remove();
-            var part = parts.computeIfAbsent(name, _ -> read(loader, name));
-            if (part.opaque || (part.equals(MISSING) && roots.contains(name))) {
+            var classDigest = classDigests.computeIfAbsent(name, _ -> digestClass(loader, name));
+            if (classDigest.opaque || (classDigest.equals(MISSING) && roots.contains(name))) {
                 return Optional.empty();
             }
-            digest.putString(name, UTF_8).putBytes(part.hash.asBytes());
-            part.references.stream().filter(seen::add).forEach(queue::add);
+            digest.putString(name, UTF_8).putBytes(classDigest.hash.asBytes());
+            classDigest.references.stream().filter(seen::add).forEach(queue::add);
         }
         return Optional.of(digest.hash().toString());
     }
@@ -107,15 +108,15 @@ final class CodeDigest {
                 .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    private static Part read(ClassLoader loader, String name) {
+    private static ClassDigest digestClass(ClassLoader loader, String name) {
         try {
-            return ClassFiles.read(loader, name).map(CodeDigest::parse).orElse(MISSING);
+            return ClassFiles.read(loader, name).map(CodeDigest::digestClassFile).orElse(MISSING);
         } catch (UncheckedIOException | IllegalArgumentException _) {
             return OPAQUE;
         }
     }
 
-    private static Part parse(byte[] classFile) {
+    private static ClassDigest digestClassFile(byte[] classFile) {
         var code =
                 WITHOUT_DEBUG.transformClass(
                         WITHOUT_DEBUG.parse(classFile), ClassTransform.ACCEPT_ALL);
@@ -127,7 +128,7 @@ final class CodeDigest {
         }
         var references = ClassFiles.references(stripped);
         references.removeIf(ClassIndex::isPlatform);
-        return new Part(Hashing.sha256().hashBytes(code), List.copyOf(references), false);
+        return new ClassDigest(Hashing.sha256().hashBytes(code), List.copyOf(references), false);
     }
 
     private static boolean readsExternalInput(MemberRefEntry member) {

@@ -21,18 +21,18 @@ final class ManifestCoding {
     static void write(Manifest manifest, DataOutputStream out) throws IOException {
         out.writeInt(manifest.subject().size());
         for (var each : manifest.subject().entrySet()) {
-            text(each.getKey(), out);
-            text(each.getValue(), out);
+            writeString(each.getKey(), out);
+            writeString(each.getValue(), out);
         }
         out.writeInt(manifest.request().size());
-        for (var word : manifest.request()) {
-            text(word, out);
+        for (var argument : manifest.request()) {
+            writeString(argument, out);
         }
         write(manifest.position(), out);
         write(manifest.counts(), out);
     }
 
-    private static void text(String text, DataOutputStream out) throws IOException {
+    private static void writeString(String text, DataOutputStream out) throws IOException {
         var bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         out.writeInt(bytes.length);
         out.write(bytes);
@@ -73,24 +73,27 @@ final class ManifestCoding {
 
     static Manifest read(DataInputStream in) throws IOException {
         var subject = ImmutableMap.<String, String>builder();
-        int facts = in.readInt();
-        for (int i = 0; i < facts; i++) {
-            subject.put(text(in), text(in));
+        int subjectSize = in.readInt();
+        for (int i = 0; i < subjectSize; i++) {
+            subject.put(readString(in), readString(in));
         }
         var request = new ArrayList<String>();
         int words = in.readInt();
         for (int i = 0; i < words; i++) {
-            request.add(text(in));
+            request.add(readString(in));
         }
         return new Manifest(
-                subject.buildOrThrow(), SavedRequest.read(request), position(in), counts(in));
+                subject.buildOrThrow(),
+                SavedRequest.read(request),
+                readPosition(in),
+                readCounts(in));
     }
 
-    private static String text(DataInputStream in) throws IOException {
+    private static String readString(DataInputStream in) throws IOException {
         return new String(in.readNBytes(in.readInt()), java.nio.charset.StandardCharsets.UTF_8);
     }
 
-    private static Position position(DataInputStream in) throws IOException {
+    private static Position readPosition(DataInputStream in) throws IOException {
         return new Position(
                 in.readLong(),
                 in.readInt(),
@@ -100,22 +103,22 @@ final class ManifestCoding {
                 in.readInt());
     }
 
-    private static Counts counts(DataInputStream in) throws IOException {
+    private static Counts readCounts(DataInputStream in) throws IOException {
         return new Counts(
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
-                words(in),
-                words(in),
-                words(in),
-                words(in),
-                in.available() > 0 ? words(in) : ImmutableLongArray.of(),
+                readLongs(in),
+                readLongs(in),
+                readLongs(in),
+                readLongs(in),
+                in.available() > 0 ? readLongs(in) : ImmutableLongArray.of(),
                 in.available() > 0 ? in.readLong() : 0);
     }
 
-    private static ImmutableLongArray words(DataInputStream in) throws IOException {
+    private static ImmutableLongArray readLongs(DataInputStream in) throws IOException {
         var words = ImmutableLongArray.builder();
         int length = in.readInt();
         for (int i = 0; i < length; i++) {

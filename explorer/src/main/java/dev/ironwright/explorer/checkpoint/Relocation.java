@@ -32,29 +32,36 @@ record Relocation(Path from, Path to) {
 
     /// Returns the manifest with paths that are valid for the checkpoint's current location.
     static Manifest apply(Manifest manifest, Path folder) {
-        var words = manifest.request();
-        if (words.isEmpty() || !folder.getFileSystem().equals(FileSystems.getDefault())) {
+        var arguments = manifest.request();
+        if (arguments.isEmpty() || !folder.getFileSystem().equals(FileSystems.getDefault())) {
             return manifest;
         }
         var to = folder.toAbsolutePath().normalize();
-        var from = absolute(manifest.subject().getOrDefault(FOLDER, ""));
+        var from = asAbsolutePath(manifest.subject().getOrDefault(FOLDER, ""));
         var moved =
-                new ArrayList<>(from.map(it -> new Relocation(it, to).words(words)).orElse(words));
+                new ArrayList<>(
+                        from.map(it -> new Relocation(it, to).relocateArguments(arguments))
+                                .orElse(arguments));
         var model = withoutVariant(moved.getFirst());
         var variant = moved.getFirst().substring(model.length());
-        absolute(model)
+        asAbsolutePath(model)
                 .filter(Files::notExists)
                 .flatMap(missing -> findNear(to, missing))
                 .ifPresent(found -> moved.set(0, found + variant));
         return new Manifest(manifest.subject(), moved, manifest.position(), manifest.counts());
     }
 
-    /// Looks for a path's longest suffix next to the checkpoint. Version 0.1.0 saved no folder.
+    /// Searches the checkpoint's parent and grandparent folders for the longest suffix of a
+    /// missing path. This covers checkpoints of version 0.1.0, which did not record their
+    /// location.
     private static Optional<Path> findNear(Path folder, Path missing) {
-        int names = missing.getNameCount();
-        for (int first = 0; first < names; first++) {
-            for (var up : List.of("..", "../..")) {
-                var path = folder.resolve(up).resolve(missing.subpath(first, names)).normalize();
+        int nameCount = missing.getNameCount();
+        for (int first = 0; first < nameCount; first++) {
+            for (var ancestor : List.of("..", "../..")) {
+                var path =
+                        folder.resolve(ancestor)
+                                .resolve(missing.subpath(first, nameCount))
+                                .normalize();
                 if (Files.exists(path)) {
                     return Optional.of(path);
                 }
@@ -63,37 +70,41 @@ record Relocation(Path from, Path to) {
         return Optional.empty();
     }
 
-    private List<String> words(List<String> saved) {
-        var words = new ArrayList<>(saved);
+    private List<String> relocateArguments(List<String> saved) {
+        var arguments = new ArrayList<>(saved);
         var model = withoutVariant(saved.getFirst());
-        words.set(
+        arguments.set(
                 0,
-                move(model, Relocation::hasSources) + saved.getFirst().substring(model.length()));
-        boolean projectMoved = !words.equals(saved);
+                relocate(model, Relocation::hasSources)
+                        + saved.getFirst().substring(model.length()));
+        boolean projectMoved = !arguments.equals(saved);
         for (int i = 2; i < saved.size(); i++) {
             var value = saved.get(i);
             switch (saved.get(i - 1)) {
-                case "--class-path" -> words.set(i, classPath(value));
+                case "--class-path" -> arguments.set(i, relocateClassPath(value));
                 case "--trace", "--scenario" -> {
-                    if (projectMoved || absolute(value).filter(Relocation::hasFolder).isEmpty()) {
-                        words.set(i, move(value, Relocation::hasFolder));
+                    if (projectMoved
+                            || asAbsolutePath(value).filter(Relocation::parentExists).isEmpty()) {
+                        arguments.set(i, relocate(value, Relocation::parentExists));
                     }
                 }
                 default -> {}
             }
         }
-        return words;
+        return arguments;
     }
 
-    private String classPath(String entries) {
+    private String relocateClassPath(String entries) {
         return Stream.of(entries.split(File.pathSeparator))
                 .map(entry ->
-                        move(entry, entry.endsWith("*") ? Relocation::hasFolder : Files::exists))
+                        relocate(
+                                entry,
+                                entry.endsWith("*") ? Relocation::parentExists : Files::exists))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private String move(String path, Predicate<Path> usable) {
-        return absolute(path)
+    private String relocate(String path, Predicate<Path> usable) {
+        return asAbsolutePath(path)
                 .filter(old -> old.startsWith(from.getRoot()))
                 .map(old -> to.resolve(from.relativize(old)).normalize())
                 .filter(usable)
@@ -101,14 +112,15 @@ record Relocation(Path from, Path to) {
                 .orElse(path);
     }
 
-    /// A model's folder may be the checkpoint's parent, which exists wherever that is moved.
+    /// Returns true if the path is a file, or a folder with Java sources. It is not enough
+    /// that a folder exists, because it may be the checkpoint's parent, which always does.
     private static boolean hasSources(Path model) {
         var sources =
                 model.toFile().list((_, name) -> name.endsWith(".java") || name.equals("src"));
         return sources == null ? Files.exists(model) : sources.length > 0;
     }
 
-    private static boolean hasFolder(Path file) {
+    private static boolean parentExists(Path file) {
         return Files.isDirectory(file.resolveSibling(""));
     }
 
@@ -116,7 +128,7 @@ record Relocation(Path from, Path to) {
         return model.replaceFirst(":[^:/\\\\]*$", "");
     }
 
-    private static Optional<Path> absolute(String path) {
+    private static Optional<Path> asAbsolutePath(String path) {
         try {
             return Optional.of(Path.of(path)).filter(Path::isAbsolute);
         } catch (InvalidPathException _) {

@@ -6,19 +6,21 @@ import java.util.List;
 /// Migrates the command-line arguments stored in older checkpoints to the current syntax.
 final class SavedRequest {
 
-    private static final List<String> TIMES = List.of("--max-time", "--every");
+    private static final List<String> DURATION_OPTIONS = List.of("--max-time", "--every");
 
     private SavedRequest() {}
 
     /// Adds the unit to durations, which earlier versions of the workbench stored as plain
     /// seconds.
-    static List<String> read(List<String> words) {
-        var read = new ArrayList<String>();
-        for (var word : words) {
-            boolean seconds =
-                    !read.isEmpty() && TIMES.contains(read.getLast()) && word.matches("\\d+");
-            read.add(seconds ? word + "s" : word);
+    static List<String> read(List<String> arguments) {
+        var migrated = new ArrayList<String>();
+        for (var argument : arguments) {
+            boolean lacksUnit =
+                    !migrated.isEmpty()
+                            && DURATION_OPTIONS.contains(migrated.getLast())
+                            && argument.matches("\\d+");
+            migrated.add(lacksUnit ? argument + "s" : argument);
         }
-        return read;
+        return migrated;
     }
 }

@@ -25,49 +25,49 @@ public final class Subject {
 
     /// Describes the model, its bounds, its code and the options that affect the result.
     public static Map<String, String> of(Instance instance, Plan plan) {
-        var facts = new LinkedHashMap<String, String>();
+        var properties = new LinkedHashMap<String, String>();
         var model = instance.model();
-        facts.put("model", model.type().getName());
+        properties.put("model", model.type().getName());
         model.bounds()
                 .values(instance.bounds())
-                .forEach((name, value) -> facts.put("bound " + name, String.valueOf(value)));
-        facts.put("network", instance.setup().network().label());
-        facts.put("hosts", instance.hosts().toString());
-        facts.put(
+                .forEach((name, value) -> properties.put("bound " + name, String.valueOf(value)));
+        properties.put("network", instance.setup().network().label());
+        properties.put("hosts", instance.hosts().toString());
+        properties.put(
                 "actions",
                 instance.actions().stream()
                         .map(each -> each.action().toString())
                         .collect(Collectors.joining(", ")));
-        facts.put(
+        properties.put(
                 "claims",
                 model.claims().stream().map(ClaimType::name).collect(Collectors.joining(", ")));
-        CodeDigest.of(model).ifPresent(digest -> facts.put(CODE, digest));
-        facts.put("option deadlock", String.valueOf(plan.deadlock()));
+        CodeDigest.of(model).ifPresent(digest -> properties.put(CODE, digest));
+        properties.put("option deadlock", String.valueOf(plan.deadlock()));
         if (plan.keepsGoing()) {
-            facts.put("option keep-going", "true");
+            properties.put("option keep-going", "true");
         }
-        facts.put("option exact", plan.storage().identity().name());
-        facts.put("option symmetry", plan.symmetry().name());
-        return facts;
+        properties.put("option exact", plan.storage().identity().name());
+        properties.put("option symmetry", plan.symmetry().name());
+        return properties;
     }
 
     /// Returns true if saved results must be rechecked, because the code may have changed.
     ///
     /// @throws CheckpointException if the checkpoint belongs to a different search
-    public static boolean needsRecheck(Map<String, String> saved, Map<String, String> now) {
+    public static boolean needsRecheck(Map<String, String> saved, Map<String, String> current) {
         var names = new TreeSet<>(saved.keySet());
-        names.addAll(now.keySet());
+        names.addAll(current.keySet());
         var differences = new ArrayList<String>();
         for (var name : names) {
             var before = saved.getOrDefault(name, NONE);
-            var after = now.getOrDefault(name, NONE);
+            var after = current.getOrDefault(name, NONE);
             // Adding or removing a bound changes the code, so the recheck decides.
             boolean compared =
                     IDENTITY.contains(name)
                             || name.startsWith("option ")
                             || (name.startsWith("bound ")
                                     && saved.containsKey(name)
-                                    && now.containsKey(name));
+                                    && current.containsKey(name));
             if (compared && !before.equals(after)) {
                 differences.add("%s was %s, is now %s".formatted(name, before, after));
             }
@@ -75,6 +75,6 @@ public final class Subject {
         if (!differences.isEmpty()) {
             throw CheckpointException.modelChanged(String.join("; ", differences));
         }
-        return !saved.containsKey(CODE) || !Objects.equals(saved.get(CODE), now.get(CODE));
+        return !saved.containsKey(CODE) || !Objects.equals(saved.get(CODE), current.get(CODE));
     }
 }

@@ -110,7 +110,7 @@ final class ValueFlow {
         tracksElements = true;
         for (var site : code.extractions()) {
             if (site.element() instanceof InvokeDynamicInstruction function) {
-                int slot = StackEffect.of(function).taken();
+                int slot = StackEffect.of(function).popped();
                 for (var parameter : CodeIndex.functionType(function).parameterList()) {
                     if (CodeIndex.isCollection(parameter)) {
                         passedToFunction(site, function, slot);
@@ -137,15 +137,15 @@ final class ValueFlow {
                 continue;
             }
             var effect = StackEffect.of(element);
-            if (effect.taken() > above) {
-                consumed(new Site(body, i), effect.taken() - above - 1);
+            if (effect.popped() > above) {
+                consumed(new Site(body, i), effect.popped() - above - 1);
                 return;
             }
             if (element instanceof ThrowInstruction || element instanceof ReturnInstruction) {
                 break;
             }
-            above += effect.given() - effect.taken();
-            if (element instanceof BranchInstruction jump && StackEffect.of(jump).taken() == 0) {
+            above += effect.pushed() - effect.popped();
+            if (element instanceof BranchInstruction jump && StackEffect.of(jump).popped() == 0) {
                 skipTo = jump.target();
             }
         }

@@ -21,8 +21,8 @@ public final class Interner {
 
     private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
     private final GrowingArray<Object> values = new GrowingArray<>();
-    private final Set<Long> taken = new HashSet<>();
-    private final Map<Integer, Long> moved = new ConcurrentHashMap<>();
+    private final Set<Long> usedWords = new HashSet<>();
+    private final Map<Integer, Long> originalWords = new ConcurrentHashMap<>();
     private final Equivalence<Object> equivalence;
     private final String slot;
     private final long salt;
@@ -57,7 +57,7 @@ public final class Interner {
                     "Initialize the value, or use Optional if it can be absent.");
         }
         int id = values.size();
-        long word = freeWord(id, wordOf(value));
+        long word = uniqueWord(id, wordOf(value));
         if (id == words.length) {
             words = Arrays.copyOf(words, 2 * id);
         }
@@ -83,15 +83,16 @@ public final class Interner {
 
     /// Returns true if different values have had the same hash.
     public boolean hasCollisions() {
-        return !moved.isEmpty();
+        return !originalWords.isEmpty();
     }
 
-    /// Resolves hash collisions, which would otherwise merge distinct states.
-    private long freeWord(int id, long wanted) {
-        long word = wanted;
-        while (!taken.add(word)) {
+    /// Returns the hash `preferred`, or a rehashed one if another value already uses it. A
+    /// collision would otherwise merge distinct states.
+    private long uniqueWord(int id, long preferred) {
+        long word = preferred;
+        while (!usedWords.add(word)) {
             word = StableHash.mix(word + 1);
-            moved.put(id, wanted);
+            originalWords.put(id, preferred);
         }
         return word;
     }
@@ -101,7 +102,7 @@ public final class Interner {
         return values.get(id);
     }
 
-    /// Every value, by id.
+    /// Returns all values, indexed by id.
     public List<Object> values() {
         return values.toList();
     }
@@ -112,7 +113,7 @@ public final class Interner {
 
     /// Returns true if the value still has the hash that it had when it was interned.
     public boolean unchanged(int id) {
-        return moved.getOrDefault(id, words[id]) == wordOf(values.get(id));
+        return originalWords.getOrDefault(id, words[id]) == wordOf(values.get(id));
     }
 
     public int size() {

@@ -11,45 +11,46 @@ import java.lang.invoke.VarHandle;
 /// hashed.
 public final class PairMap {
 
-    /// What [#get] gives for a pair that is not there.
+    /// The result of [#get] for a missing pair.
     public static final int ABSENT = -1;
 
     private static final VarHandle KEYS = MethodHandles.arrayElementVarHandle(long[].class);
-    private static final VarHandle PLACES = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final VarHandle CELLS = MethodHandles.arrayElementVarHandle(int[].class);
     private static final long EMPTY = 0;
 
-    /// A square may have this many places for each pair in it, since a hashed pair takes as much.
-    private static final int SPARSEST = 8;
+    /// The maximum number of matrix cells per entry, at which a hash table needs as much
+    /// memory.
+    private static final int MAX_CELLS_PER_ENTRY = 8;
 
-    private static final int SMALL = 1 << 10;
+    private static final int ALWAYS_DENSE_CELLS = 1 << 10;
 
     private static final Slots NONE = new Slots();
 
     private volatile Slots slots = NONE;
     private int size;
-    private int as;
-    private int bs;
+    private int maxA;
+    private int maxB;
 
     /// The storage of the map: a matrix indexed by both keys, or an open-addressing hash table.
     private static final class Slots {
 
-        /// The value of each pair plus 1, by the first id and then the second.
-        final int[] square;
+        /// The value of each pair plus 1, indexed by the first id and then the second.
+        final int[] matrix;
 
-        /// What the ids of a pair in the square are less than; 0 when pairs are hashed.
+        /// The exclusive upper limits of the ids in the matrix; 0 if pairs are hashed.
         final int aLimit;
 
         final int bLimit;
         final int bBits;
 
-        /// A key and its value lie side by side, so that one line of cache serves both.
+        /// Each key is followed by its value, so that both are in one cache line.
         final long[] pairs;
 
         final int shift;
 
-        /// No place for any pair: many maps stay empty.
+        /// Creates storage without capacity, because many maps stay empty.
         Slots() {
-            square = new int[0];
+            matrix = new int[0];
             aLimit = 0;
             bLimit = 0;
             bBits = 0;
@@ -58,7 +59,7 @@ public final class PairMap {
         }
 
         Slots(int aBits, int bBits) {
-            square = new int[1 << aBits + bBits];
+            matrix = new int[1 << aBits + bBits];
             aLimit = 1 << aBits;
             bLimit = 1 << bBits;
             this.bBits = bBits;
@@ -67,7 +68,7 @@ public final class PairMap {
         }
 
         Slots(int capacity) {
-            square = new int[0];
+            matrix = new int[0];
             aLimit = 0;
             bLimit = 0;
             bBits = 0;
@@ -77,38 +78,38 @@ public final class PairMap {
 
         int get(int a, int b) {
             if (a < aLimit && b < bLimit) {
-                return (int) PLACES.getAcquire(square, a << bBits | b) - 1;
+                return (int) CELLS.getAcquire(matrix, a << bBits | b) - 1;
             }
-            return pairs.length == 0 ? ABSENT : hashed(key(a, b));
+            return pairs.length == 0 ? ABSENT : getHashed(key(a, b));
         }
 
-        private int hashed(long key) {
-            int place = placeOf(key);
-            return place < 0 ? ABSENT : (int) pairs[place + 1];
+        private int getHashed(long key) {
+            int index = indexOf(key);
+            return index < 0 ? ABSENT : (int) pairs[index + 1];
         }
 
-        /// The place of `key`, or the complement of the empty place where it belongs.
+        /// Returns the index of a key, or the complement of the empty slot where it belongs.
         ///
-        /// The key is read once: after a place was found empty, a reader must not look again, since
-        /// nothing orders a key that was put meanwhile before its value.
-        private int placeOf(long key) {
+        /// Each slot's key is read only once, with acquire semantics. A second, plain read
+        /// could see a newly inserted key without its value.
+        private int indexOf(long key) {
             var table = pairs;
             int mask = table.length - 1;
-            int place = 2 * (int) (folded(key) * 0x9E3779B97F4A7C15L >>> shift);
-            long found = (long) KEYS.getAcquire(table, place);
+            int index = 2 * (int) (foldHalves(key) * 0x9E3779B97F4A7C15L >>> shift);
+            long found = (long) KEYS.getAcquire(table, index);
             while (found != EMPTY) {
                 if (found == key) {
-                    return place;
+                    return index;
                 }
-                place = (place + 2) & mask;
-                found = (long) KEYS.getAcquire(table, place);
+                index = (index + 2) & mask;
+                found = (long) KEYS.getAcquire(table, index);
             }
-            return ~place;
+            return ~index;
         }
 
-        /// The ids of a pair are often made at about the same time, and grow together: multiplied as they
-        /// are, such pairs crowd at a few places.
-        private static long folded(long key) {
+        /// Mixes the upper half of a key into the lower half. The two ids of a pair often grow
+        /// together, and such keys would cluster under multiplicative hashing alone.
+        private static long foldHalves(long key) {
             return key ^ key >>> Integer.SIZE;
         }
 
@@ -116,25 +117,25 @@ public final class PairMap {
             return ((long) a << 32 | b) + 1;
         }
 
-        boolean holdsOneMore(int a, int b, int size) {
+        boolean hasRoomFor(int a, int b, int size) {
             return a < aLimit && b < bLimit || 4L * size <= pairs.length;
         }
 
         void put(int a, int b, int value) {
             if (pairs.length == 0) {
-                PLACES.setRelease(square, a << bBits | b, value + 1);
+                CELLS.setRelease(matrix, a << bBits | b, value + 1);
                 return;
             }
             long key = key(a, b);
-            int place = ~placeOf(key);
-            pairs[place + 1] = value;
-            KEYS.setRelease(pairs, place, key);
+            int index = ~indexOf(key);
+            pairs[index + 1] = value;
+            KEYS.setRelease(pairs, index, key);
         }
 
         void forEach(Visitor visitor) {
-            for (int i = 0; i < square.length; i++) {
-                if (square[i] != 0) {
-                    visitor.visit(i >>> bBits, i & bLimit - 1, square[i] - 1);
+            for (int i = 0; i < matrix.length; i++) {
+                if (matrix[i] != 0) {
+                    visitor.visit(i >>> bBits, i & bLimit - 1, matrix[i] - 1);
                 }
             }
             for (int i = 0; i < pairs.length; i += 2) {
@@ -152,7 +153,7 @@ public final class PairMap {
         void visit(int a, int b, int value);
     }
 
-    /// Tells of every pair. Callers hold the lock of the tables.
+    /// Visits every entry. The caller must hold the lock of the tables.
     public void forEach(Visitor visitor) {
         slots.forEach(visitor);
     }
@@ -162,31 +163,32 @@ public final class PairMap {
         return slots.get(a, b);
     }
 
-    /// Puts a pair that is not there yet. Callers hold the lock of the tables.
+    /// Adds a pair that is not present yet. The caller must hold the lock of the tables.
     public void put(int a, int b, int value) {
         size++;
-        as = Math.max(as, a);
-        bs = Math.max(bs, b);
+        maxA = Math.max(maxA, a);
+        maxB = Math.max(maxB, b);
         var current = slots;
-        if (!current.holdsOneMore(a, b, size)) {
-            current = larger();
+        if (!current.hasRoomFor(a, b, size)) {
+            current = grownSlots();
             slots.forEach(current::put);
             slots = current;
         }
         current.put(a, b, value);
     }
 
-    private Slots larger() {
-        int aBits = bitsOf(as);
-        int bBits = bitsOf(bs);
-        if (1L << aBits + bBits <= Math.max(SMALL, (long) SPARSEST * size)) {
+    private Slots grownSlots() {
+        int aBits = bitsOf(maxA);
+        int bBits = bitsOf(maxB);
+        if (1L << aBits + bBits
+                <= Math.max(ALWAYS_DENSE_CELLS, (long) MAX_CELLS_PER_ENTRY * size)) {
             return new Slots(aBits, bBits);
         }
         return new Slots(Math.max(16, 2 * Integer.highestOneBit(2 * size - 1)));
     }
 
-    private static int bitsOf(int greatest) {
-        return Integer.SIZE - Integer.numberOfLeadingZeros(greatest);
+    private static int bitsOf(int maxId) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(maxId);
     }
 
     public int size() {

@@ -24,19 +24,19 @@ import java.util.stream.Stream;
 /// contains, for example, a class with its own `equals`, or a set whose order the model observes.
 public final class PlainHash {
 
-    private static final int STRINGS = 64;
+    private static final int STRING_CACHE_SIZE = 64;
 
     /// The class of most lists, which is tested before looking up a strategy.
     @SuppressWarnings("rawtypes")
-    private static final Class<? extends List> LONG_LIST = List.of(1, 2, 3).getClass();
+    private static final Class<? extends List> LIST_N_CLASS = List.of(1, 2, 3).getClass();
 
     private static final long FALSE = StableHash.of(false);
     private static final long TRUE = StableHash.of(true);
 
     private final StateEquivalence equivalence;
     private final IdentityHashMap<Class<?>, Strategy> strategies = new IdentityHashMap<>();
-    private final @Nullable String[] strings = new String[STRINGS];
-    private final long[] stringHashes = new long[STRINGS];
+    private final @Nullable String[] strings = new String[STRING_CACHE_SIZE];
+    private final long[] stringHashes = new long[STRING_CACHE_SIZE];
 
     /// Thrown for a value that is not plain.
     public static final class NotPlainException extends RuntimeException {
@@ -103,7 +103,7 @@ public final class PlainHash {
     public long remember(Object value, Components into) {
         if (value.getClass() != into.type) {
             into.type = value.getClass();
-            into.record = strategy(value.getClass()).record;
+            into.record = strategyFor(value.getClass()).record;
             int length = into.record == null ? 0 : into.record.fields.length;
             into.values = new Object[length];
             into.hashes = new long[length];
@@ -112,7 +112,7 @@ public final class PlainHash {
         if (record == null) {
             return of(value);
         }
-        long hash = record.name;
+        long hash = record.classHash;
         for (int i = 0; i < into.values.length; i++) {
             var component = record.component(value, i);
             // Consecutive states are often siblings, and share most components.
@@ -132,7 +132,7 @@ public final class PlainHash {
         if (record == null || value == null || value.getClass() != before.type) {
             return of(value);
         }
-        long hash = record.name;
+        long hash = record.classHash;
         for (int i = 0; i < before.values.length; i++) {
             var component = record.component(value, i);
             long part =
@@ -149,23 +149,23 @@ public final class PlainHash {
         if (value instanceof Integer number) {
             return RecordHash.ofInt(number);
         }
-        if (value instanceof Boolean truth) {
-            return truth ? TRUE : FALSE;
+        if (value instanceof Boolean flag) {
+            return flag ? TRUE : FALSE;
         }
         if (value instanceof String text) {
-            return text(text);
+            return hashString(text);
         }
         if (value == null) {
             return StableHash.NULL;
         }
-        return value.getClass() == LONG_LIST
-                ? list(LONG_LIST.cast(value))
-                : composite(value, field);
+        return value.getClass() == LIST_N_CLASS
+                ? hashList(LIST_N_CLASS.cast(value))
+                : hashComposite(value, field);
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private long composite(Object value, @Nullable Field field) {
-        var strategy = strategy(value.getClass());
+    private long hashComposite(Object value, @Nullable Field field) {
+        var strategy = strategyFor(value.getClass());
         if (strategy.record != null) {
             return strategy.record.hash(this, value);
         }
@@ -174,18 +174,18 @@ public final class PlainHash {
         }
         return switch (strategy.kind) {
             case ENUM -> strategy.constants[((Enum<?>) value).ordinal()];
-            case LIST -> list((List<?>) value);
-            case SET -> set((Set<?>) value);
-            case MAP -> map((Map<?, ?>) value);
-            case OPTIONAL -> optional((Optional<?>) value);
+            case LIST -> hashList((List<?>) value);
+            case SET -> hashSet((Set<?>) value);
+            case MAP -> hashMap((Map<?, ?>) value);
+            case OPTIONAL -> hashOptional((Optional<?>) value);
             case SCALAR -> StableHash.of(value);
             case RECORD, NOT_PLAIN -> throw new NotPlainException();
         };
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private long text(String text) {
-        int index = text.hashCode() & STRINGS - 1;
+    private long hashString(String text) {
+        int index = text.hashCode() & STRING_CACHE_SIZE - 1;
         if (!text.equals(strings[index])) {
             strings[index] = text;
             stringHashes[index] = StableHash.text(text);
@@ -193,31 +193,31 @@ public final class PlainHash {
         return stringHashes[index];
     }
 
-    private long list(List<?> values) {
+    private long hashList(List<?> values) {
         long hash = StableHash.EMPTY_LIST;
         if (values instanceof RandomAccess) {
             for (int i = 0, size = values.size(); i < size; i++) {
-                hash = StableHash.sequence(hash, element(values.get(i)));
+                hash = StableHash.sequence(hash, hashListElement(values.get(i)));
             }
         } else {
             for (var value : values) {
-                hash = StableHash.sequence(hash, element(value));
+                hash = StableHash.sequence(hash, hashListElement(value));
             }
         }
         return hash;
     }
 
-    private long set(Set<?> values) {
+    private long hashSet(Set<?> values) {
         long hash = StableHash.EMPTY_SET;
         if (!values.isEmpty()) {
             for (var value : StableSet.unordered(values)) {
-                hash += StableHash.mix(member(value));
+                hash += StableHash.mix(hashNonZero(value));
             }
         }
         return StableHash.mix(hash);
     }
 
-    private long map(Map<?, ?> values) {
+    private long hashMap(Map<?, ?> values) {
         long hash = StableHash.EMPTY_MAP;
         for (var entry : StableMap.unordered(values).entrySet()) {
             hash += StableHash.sequence(of(entry.getKey(), null), of(entry.getValue(), null));
@@ -225,19 +225,20 @@ public final class PlainHash {
         return StableHash.mix(hash);
     }
 
-    private long optional(Optional<?> value) {
-        return StableHash.mix(1 + (value.isEmpty() ? 0 : member(value.get())));
+    private long hashOptional(Optional<?> value) {
+        return StableHash.mix(1 + (value.isEmpty() ? 0 : hashNonZero(value.get())));
     }
 
-    private long element(@Nullable Object value) {
+    private long hashListElement(@Nullable Object value) {
         if (value instanceof Integer number) {
             return RecordHash.ofInt(number);
         }
-        return value instanceof Boolean truth ? truth ? TRUE : FALSE : of(value, null);
+        return value instanceof Boolean flag ? flag ? TRUE : FALSE : of(value, null);
     }
 
-    /// The empty string has the hash 0, so a set or `Optional` has the same hash without it.
-    private long member(@Nullable Object value) {
+    /// Hashes an element of a set or `Optional`, and rejects one whose hash is 0, such as the
+    /// empty string. The container would have the same hash without that element.
+    private long hashNonZero(@Nullable Object value) {
         long hash = of(value, null);
         if (hash == 0) {
             throw new NotPlainException();
@@ -245,13 +246,13 @@ public final class PlainHash {
         return hash;
     }
 
-    private Strategy strategy(Class<?> type) {
+    private Strategy strategyFor(Class<?> type) {
         var known = strategies.get(type);
         return known != null ? known : newStrategy(type);
     }
 
     private Strategy newStrategy(Class<?> type) {
-        var kind = kind(type);
+        var kind = kindOf(type);
         var constants =
                 kind != Kind.ENUM
                         ? new long[0]
@@ -275,29 +276,30 @@ public final class PlainHash {
         return strategy;
     }
 
-    private Kind kind(Class<?> type) {
+    private Kind kindOf(Class<?> type) {
         return switch (StableHash.SHAPES.get(type)) {
             case Shape.OfRecord(var _, var components) ->
-                    only(
+                    kindIfPlain(
                             Kind.RECORD,
                             components.stream().noneMatch(it -> it.isAnnotationPresent(Added.class))
                                     && equivalence.comparesComponents(type));
             case Shape.OfEnum _ -> Kind.ENUM;
-            case Shape.Ordered _ -> only(Kind.LIST, List.class.isAssignableFrom(type));
-            case Shape.Unordered _ -> only(Kind.SET, Set.class.isAssignableFrom(type));
+            case Shape.Ordered _ -> kindIfPlain(Kind.LIST, List.class.isAssignableFrom(type));
+            case Shape.Unordered _ -> kindIfPlain(Kind.SET, Set.class.isAssignableFrom(type));
             case Shape.OfMap _ -> Kind.MAP;
-            case Shape.Wrapped _ -> Kind.OPTIONAL;
-            case Shape.Wide _, Shape.Text _ -> Kind.SCALAR;
-            case Shape.Plain _ -> only(Kind.SCALAR, StableHash.EXACT.contains(type));
-            case Shape.Written _ ->
-                    only(
+            case Shape.OfOptional _ -> Kind.OPTIONAL;
+            case Shape.SixtyFourBit _, Shape.Text _ -> Kind.SCALAR;
+            case Shape.ByHashCode _ ->
+                    kindIfPlain(Kind.SCALAR, StableHash.INJECTIVE_HASH_CODE.contains(type));
+            case Shape.ByString _ ->
+                    kindIfPlain(
                             Kind.SCALAR,
                             Set.of("java.math", "java.time").contains(type.getPackageName()));
-            case Shape.OfMultimap _, Shape.Refused _ -> Kind.NOT_PLAIN;
+            case Shape.OfMultimap _, Shape.Unsupported _ -> Kind.NOT_PLAIN;
         };
     }
 
-    private static Kind only(Kind kind, boolean isPlain) {
+    private static Kind kindIfPlain(Kind kind, boolean isPlain) {
         return isPlain ? kind : Kind.NOT_PLAIN;
     }
 }

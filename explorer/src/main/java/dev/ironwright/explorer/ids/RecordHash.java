@@ -14,9 +14,9 @@ import java.lang.reflect.Field;
 /// can inline the accessors. It agrees with [StableHash].
 final class RecordHash {
 
-    private static final long INTEGER = StableHash.text(Integer.class.getName());
+    private static final long INTEGER_CLASS_HASH = StableHash.text(Integer.class.getName());
 
-    private static final ClassValue<RecordHash> ALL =
+    private static final ClassValue<RecordHash> CACHE =
             new ClassValue<>() {
                 @Override
                 protected RecordHash computeValue(Class<?> type) {
@@ -29,12 +29,12 @@ final class RecordHash {
             };
 
     /// The hash of the class, with which the hash of each instance starts.
-    final long name;
+    final long classHash;
 
     final Field[] fields;
 
     private final MethodHandle[] getters;
-    private final MethodHandle whole;
+    private final MethodHandle hashFunction;
 
     private RecordHash(Class<?> type) throws ReflectiveOperationException {
         var lookup = MethodHandles.lookup();
@@ -53,12 +53,15 @@ final class RecordHash {
                 lookup.findVirtual(
                         PlainHash.class, "of", methodType(long.class, Object.class, Field.class));
         var components = Records.components(type);
-        name = StableHash.text(type.getName());
+        classHash = StableHash.text(type.getName());
         fields = new Field[components.size()];
         getters = new MethodHandle[components.size()];
-        var all =
+        var combined =
                 MethodHandles.dropArguments(
-                        MethodHandles.constant(long.class, name), 0, PlainHash.class, Object.class);
+                        MethodHandles.constant(long.class, classHash),
+                        0,
+                        PlainHash.class,
+                        Object.class);
         for (int i = 0; i < fields.length; i++) {
             fields[i] = type.getDeclaredField(components.get(i).getName());
             fields[i].setAccessible(true);
@@ -72,25 +75,25 @@ final class RecordHash {
                                     MethodHandles.insertArguments(ofObject, 2, fields[i]),
                                     1,
                                     getters[i]);
-            all =
+            combined =
                     MethodHandles.foldArguments(
-                            MethodHandles.collectArguments(sequence, 1, part), all);
+                            MethodHandles.collectArguments(sequence, 1, part), combined);
         }
-        whole = all;
+        hashFunction = combined;
     }
 
     static RecordHash of(Class<?> record) {
-        return ALL.get(record);
+        return CACHE.get(record);
     }
 
     static long ofInt(int value) {
-        return StableHash.mix(INTEGER + value);
+        return StableHash.mix(INTEGER_CLASS_HASH + value);
     }
 
     /// Hashes an instance, using `components` for everything but its `int` components.
     long hash(PlainHash components, Object value) {
         try {
-            return (long) whole.invokeExact(components, value);
+            return (long) hashFunction.invokeExact(components, value);
         } catch (Throwable thrown) {
             throw unchecked(thrown);
         }

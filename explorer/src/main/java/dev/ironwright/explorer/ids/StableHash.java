@@ -43,8 +43,8 @@ public final class StableHash {
                 }
             };
 
-    /// Classes whose `hashCode` is another for every value.
-    static final Set<Class<?>> EXACT =
+    /// The classes whose `hashCode` is different for every value.
+    static final Set<Class<?>> INJECTIVE_HASH_CODE =
             Set.of(
                     Integer.class,
                     Short.class,
@@ -71,22 +71,22 @@ public final class StableHash {
 
         record OfMultimap() implements Shape {}
 
-        record Wrapped() implements Shape {}
+        record OfOptional() implements Shape {}
 
         /// Hashes all 64 bits of a `Long` or `Double`, which `hashCode` would fold to 32.
-        record Wide(long name) implements Shape {}
+        record SixtyFourBit(long name) implements Shape {}
 
         /// Hashes a JDK value by its string form, because its `hashCode` collides too often.
-        record Written(long name) implements Shape {}
+        record ByString(long name) implements Shape {}
 
         /// Hashes a value with the value-based `hashCode` of its class.
-        record Plain(long name) implements Shape {}
+        record ByHashCode(long name) implements Shape {}
 
         record OfEnum(long name) implements Shape {}
 
         record Text() implements Shape {}
 
-        record Refused(Mistake mistake) implements Shape {}
+        record Unsupported(Mistake mistake) implements Shape {}
 
         static Shape of(Class<?> type) {
             if (type.isRecord()) {
@@ -98,42 +98,43 @@ public final class StableHash {
                 return new Text();
             }
             if (Enum.class.isAssignableFrom(type)) {
-                return new OfEnum(text(enumOf(type).getName()));
+                return new OfEnum(text(enumTypeOf(type).getName()));
             }
             if (type == Optional.class) {
-                return new Wrapped();
+                return new OfOptional();
             }
             if (type.isArray() || hashesByIdentity(type)) {
-                return refuse(type);
+                return unsupported(type);
             }
-            if (holdsMany(type)) {
-                return immutable(type) ? collection(type) : refuse(type);
+            if (isContainer(type)) {
+                return isImmutable(type) ? containerShape(type) : unsupported(type);
             }
-            return single(type);
+            return scalarShape(type);
         }
 
-        private static boolean holdsMany(Class<?> type) {
+        private static boolean isContainer(Class<?> type) {
             return Collection.class.isAssignableFrom(type)
                     || Map.class.isAssignableFrom(type)
                     || Multimap.class.isAssignableFrom(type);
         }
 
-        /// A constant with a body of its own has a class of its own.
-        private static Class<?> enumOf(Class<?> type) {
+        /// Returns the enum type of a constant's class, which is a subclass if the constant
+        /// has a body.
+        private static Class<?> enumTypeOf(Class<?> type) {
             return type.isEnum() ? type : type.getSuperclass();
         }
 
-        private static Shape single(Class<?> type) {
+        private static Shape scalarShape(Class<?> type) {
             long name = text(type.getName());
             if (type == Long.class || type == Double.class) {
-                return new Wide(name);
+                return new SixtyFourBit(name);
             }
-            return type.getName().startsWith("java.") && !EXACT.contains(type)
-                    ? new Written(name)
-                    : new Plain(name);
+            return type.getName().startsWith("java.") && !INJECTIVE_HASH_CODE.contains(type)
+                    ? new ByString(name)
+                    : new ByHashCode(name);
         }
 
-        private static Shape collection(Class<?> type) {
+        private static Shape containerShape(Class<?> type) {
             if (Map.class.isAssignableFrom(type)) {
                 return new OfMap();
             }
@@ -145,7 +146,7 @@ public final class StableHash {
                     : new Ordered();
         }
 
-        private static boolean immutable(Class<?> type) {
+        private static boolean isImmutable(Class<?> type) {
             var name = type.getName();
             return name.startsWith("java.util.ImmutableCollections")
                     || type == StableSet.class
@@ -167,9 +168,9 @@ public final class StableHash {
             }
         }
 
-        private static Shape refuse(Class<?> type) {
-            return new Refused(
-                    type.isArray() || holdsMany(type)
+        private static Shape unsupported(Class<?> type) {
+            return new Unsupported(
+                    type.isArray() || isContainer(type)
                             ? new Mistake(
                                     Mistake.Kind.MUTABLE_STATE,
                                     Mistake.Site.of(type),
@@ -198,10 +199,10 @@ public final class StableHash {
     @FunctionalInterface
     public interface Names {
 
-        /// Nothing has another name.
+        /// Overrides no hash.
         Names NONE = _ -> 0;
 
-        /// The hash that stands for a value, or 0 for its own.
+        /// Returns the hash to use for a value, or 0 for its structural hash.
         long of(Object value);
     }
 
@@ -219,26 +220,26 @@ public final class StableHash {
             return NULL;
         }
         if (value instanceof Record || value instanceof Enum<?>) {
-            long named = names.of(value);
-            if (named != 0) {
-                return named;
+            long override = names.of(value);
+            if (override != 0) {
+                return override;
             }
         }
         return switch (SHAPES.get(value.getClass())) {
             case Shape.OfRecord(long name, var components) ->
-                    record(name, components, value, names);
+                    hashRecord(name, components, value, names);
             case Shape.Text() -> text((String) value);
             case Shape.OfEnum(long name) -> sequence(name, text(((Enum<?>) value).name()));
-            case Shape.Wide(long name) -> sequence(name, bits(value));
-            case Shape.Written(long name) -> sequence(name, text(value.toString()));
-            case Shape.Wrapped() ->
+            case Shape.SixtyFourBit(long name) -> sequence(name, rawBits(value));
+            case Shape.ByString(long name) -> sequence(name, text(value.toString()));
+            case Shape.OfOptional() ->
                     mix(1 + ((Optional<?>) value).map(it -> of(it, names)).orElse(0L));
-            case Shape.Ordered() -> ordered((Collection<?>) value, names);
-            case Shape.Unordered() -> unordered((Collection<?>) value, names);
-            case Shape.OfMap() -> map((Map<?, ?>) value, names);
-            case Shape.OfMultimap() -> map(((Multimap<?, ?>) value).asMap(), names);
-            case Shape.Plain(long name) -> mix(name + value.hashCode());
-            case Shape.Refused(var mistake) -> throw mistake.asException();
+            case Shape.Ordered() -> hashOrdered((Collection<?>) value, names);
+            case Shape.Unordered() -> hashUnordered((Collection<?>) value, names);
+            case Shape.OfMap() -> hashMap((Map<?, ?>) value, names);
+            case Shape.OfMultimap() -> hashMap(((Multimap<?, ?>) value).asMap(), names);
+            case Shape.ByHashCode(long name) -> mix(name + value.hashCode());
+            case Shape.Unsupported(var mistake) -> throw mistake.asException();
         };
     }
 
@@ -250,11 +251,11 @@ public final class StableHash {
     }
 
     /// The hash of a sequence, from the hashes of its elements.
-    public static long sequence(long sofar, long next) {
-        return mix(sofar * 0x9E3779B97F4A7C15L + next + 1);
+    public static long sequence(long prefixHash, long next) {
+        return mix(prefixHash * 0x9E3779B97F4A7C15L + next + 1);
     }
 
-    private static long record(
+    private static long hashRecord(
             long name, List<RecordComponent> components, Object value, Names names) {
         long hash = name;
         for (var component : components) {
@@ -264,7 +265,7 @@ public final class StableHash {
                     hash = sequence(hash, of(part, names));
                 }
             } catch (MistakeException e) {
-                throw e.mistake().site().member().isEmpty() ? within(component, e.mistake()) : e;
+                throw e.mistake().site().member().isEmpty() ? locatedIn(component, e.mistake()) : e;
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(
                         "cannot read the record component " + component.getName(), e);
@@ -273,7 +274,7 @@ public final class StableHash {
         return hash;
     }
 
-    private static MistakeException within(RecordComponent component, Mistake mistake) {
+    private static MistakeException locatedIn(RecordComponent component, Mistake mistake) {
         var record = component.getDeclaringRecord();
         return new Mistake(
                         mistake.kind(),
@@ -287,7 +288,7 @@ public final class StableHash {
                 .asException();
     }
 
-    private static long bits(Object number) {
+    private static long rawBits(Object number) {
         return number instanceof Double d ? Double.doubleToLongBits(d) : (long) number;
     }
 
@@ -299,7 +300,7 @@ public final class StableHash {
         return hash;
     }
 
-    private static long ordered(Collection<?> values, Names names) {
+    private static long hashOrdered(Collection<?> values, Names names) {
         long hash = EMPTY_LIST;
         for (var value : values) {
             hash = sequence(hash, of(value, names));
@@ -307,7 +308,7 @@ public final class StableHash {
         return hash;
     }
 
-    private static long unordered(Collection<?> values, Names names) {
+    private static long hashUnordered(Collection<?> values, Names names) {
         long hash = EMPTY_SET;
         for (var value : values) {
             hash += mix(of(value, names));
@@ -315,7 +316,7 @@ public final class StableHash {
         return mix(hash);
     }
 
-    private static long map(Map<?, ?> values, Names names) {
+    private static long hashMap(Map<?, ?> values, Names names) {
         long hash = EMPTY_MAP;
         for (var entry : values.entrySet()) {
             hash += sequence(of(entry.getKey(), names), of(entry.getValue(), names));

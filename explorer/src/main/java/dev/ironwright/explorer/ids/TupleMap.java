@@ -17,7 +17,7 @@ public final class TupleMap {
     public static final class Key {
         private int[] ids;
         private int length;
-        private int significant;
+        private int significantLength;
         private long hash;
 
         /// @param capacity the expected number of ids, at least 1
@@ -31,7 +31,7 @@ public final class TupleMap {
             }
             ids[length++] = id;
             if (id != 0) {
-                significant = length;
+                significantLength = length;
                 hash =
                         (Long.rotateLeft(hash, 29) + ((long) length << Integer.SIZE | id))
                                 * 0x9E3779B97F4A7C15L;
@@ -56,20 +56,20 @@ public final class TupleMap {
         int find(Key key) {
             int index = (int) (key.hash >>> Integer.SIZE) & capacity - 1;
             while (true) {
-                int at = index * (width + 1);
-                if ((int) INTS.getAcquire(entries, at) == 0) {
-                    return ~at;
+                int offset = index * (width + 1);
+                if ((int) INTS.getAcquire(entries, offset) == 0) {
+                    return ~offset;
                 }
-                if (matches(at + 1, key)) {
-                    return at;
+                if (matches(offset + 1, key)) {
+                    return offset;
                 }
                 index = index + 1 & capacity - 1;
             }
         }
 
-        private boolean matches(int at, Key key) {
+        private boolean matches(int offset, Key key) {
             for (int i = 0; i < width; i++) {
-                if (entries[at + i] != (i < key.significant ? key.ids[i] : 0)) {
+                if (entries[offset + i] != (i < key.significantLength ? key.ids[i] : 0)) {
                     return false;
                 }
             }
@@ -77,27 +77,27 @@ public final class TupleMap {
         }
 
         boolean add(Key key, int value) {
-            int at = ~find(key);
-            if (at < 0) {
+            int offset = ~find(key);
+            if (offset < 0) {
                 return false;
             }
-            System.arraycopy(key.ids, 0, entries, at + 1, key.significant);
-            INTS.setRelease(entries, at, value + 1);
+            System.arraycopy(key.ids, 0, entries, offset + 1, key.significantLength);
+            INTS.setRelease(entries, offset, value + 1);
             size++;
             return true;
         }
 
         void copyTo(Table other) {
             var key = new Key(width);
-            for (int at = 0; at < entries.length; at += width + 1) {
-                if (entries[at] != 0) {
+            for (int offset = 0; offset < entries.length; offset += width + 1) {
+                if (entries[offset] != 0) {
                     key.length = 0;
-                    key.significant = 0;
+                    key.significantLength = 0;
                     key.hash = 0;
                     for (int i = 1; i <= width; i++) {
-                        key.add(entries[at + i]);
+                        key.add(entries[offset + i]);
                     }
-                    var _ = other.add(key, entries[at] - 1);
+                    var _ = other.add(key, entries[offset] - 1);
                 }
             }
         }
@@ -110,27 +110,28 @@ public final class TupleMap {
 
     /// Returns the value of a key, or [PairMap#ABSENT].
     public int get(Key key) {
-        var now = table;
-        int at = key.significant > now.width ? -1 : now.find(key);
-        return at < 0 ? PairMap.ABSENT : now.entries[at] - 1;
+        var current = table;
+        int offset = key.significantLength > current.width ? -1 : current.find(key);
+        return offset < 0 ? PairMap.ABSENT : current.entries[offset] - 1;
     }
 
     /// Adds an entry. Returns false if the key is present already.
     public synchronized boolean put(Key key, int value) {
-        var now = table;
-        boolean full = 4L * now.size >= 3L * now.capacity;
-        if (full || key.significant > now.width) {
-            int width = Math.max(now.width, key.significant);
-            int capacity = full ? 2 * now.capacity : now.capacity;
+        var current = table;
+        boolean full = 4L * current.size >= 3L * current.capacity;
+        if (full || key.significantLength > current.width) {
+            int width = Math.max(current.width, key.significantLength);
+            int capacity = full ? 2 * current.capacity : current.capacity;
             if ((width + 1L) * capacity <= maxInts) {
                 var larger = new Table(width, capacity);
-                now.copyTo(larger);
-                now = larger;
+                current.copyTo(larger);
+                current = larger;
             } else {
-                now = new Table(width, Math.max(4, Integer.highestOneBit(maxInts / (width + 1))));
+                current =
+                        new Table(width, Math.max(4, Integer.highestOneBit(maxInts / (width + 1))));
             }
-            table = now;
+            table = current;
         }
-        return now.add(key, value);
+        return current.add(key, value);
     }
 }

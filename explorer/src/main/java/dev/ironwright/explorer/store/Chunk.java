@@ -13,7 +13,7 @@ public final class Chunk {
     /// The maximum number of states in a chunk.
     public static final int CAPACITY = 1 << 10;
 
-    private static final int STATE = 1;
+    private static final int STATE_OFFSET = 1;
 
     private final int number;
     private final PackedLayout layout;
@@ -39,10 +39,10 @@ public final class Chunk {
         this.predecessors = predecessors;
         this.packed = packed;
         this.size = size;
-        stride = STATE + layout.words();
+        stride = STATE_OFFSET + layout.words();
     }
 
-    /// A chunk whose states were packed before.
+    /// Creates a chunk from states that are already packed.
     static Chunk of(int number, PackedLayout layout, long[] predecessors, long[] packed) {
         return new Chunk(number, layout, predecessors, packed, predecessors.length);
     }
@@ -52,13 +52,13 @@ public final class Chunk {
     /// @throws DamageException if the bytes are not a valid result of [#toBytes]
     public static Chunk of(byte[] bytes) {
         var all = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        if (bytes.length < ChunkRecord.HEADER
-                || ChunkRecord.bodyBytes(all) != bytes.length - ChunkRecord.HEADER) {
+        if (bytes.length < ChunkRecord.HEADER_BYTES
+                || ChunkRecord.bodyBytes(all) != bytes.length - ChunkRecord.HEADER_BYTES) {
             throw new DamageException("a block of states has an invalid header or length");
         }
-        var header = all.slice(0, ChunkRecord.HEADER).order(ByteOrder.LITTLE_ENDIAN);
-        var body = all.slice(ChunkRecord.HEADER, bytes.length - ChunkRecord.HEADER);
-        return ChunkRecord.checked(header, body, "a block of states").chunk();
+        var header = all.slice(0, ChunkRecord.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        var body = all.slice(ChunkRecord.HEADER_BYTES, bytes.length - ChunkRecord.HEADER_BYTES);
+        return ChunkRecord.verified(header, body, "a block of states").chunk();
     }
 
     /// The chunk as bytes, with a checksum.
@@ -67,18 +67,18 @@ public final class Chunk {
     }
 
     /// Adds a state; false when the chunk is full or the state does not fit its layout.
-    public boolean add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+    public boolean add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
         if (size == CAPACITY) {
             return false;
         }
-        int at = size * stride;
-        if (at + stride > packed.length) {
+        int offset = size * stride;
+        if (offset + stride > packed.length) {
             packed = Arrays.copyOf(packed, Math.clamp(8L * size, 16, CAPACITY) * stride);
         }
-        if (!layout.pack(state, slotsInUse, asleep, packed, at + STATE)) {
+        if (!layout.pack(state, slotsInUse, sleepSet, packed, offset + STATE_OFFSET)) {
             return false;
         }
-        packed[at] = fingerprint;
+        packed[offset] = fingerprint;
         size++;
         return true;
     }
@@ -90,11 +90,11 @@ public final class Chunk {
 
     /// Stores values that are not interned with the most recently added state. Either all states
     /// of a chunk have values for the same slots, or none has any.
-    public void attach(int[] slots, Object[] ofState) {
+    public void attach(int[] slots, Object[] stateValues) {
         if (values == null) {
             values = new ChunkValues(slots);
         }
-        values.set(size - 1, ofState);
+        values.set(size - 1, stateValues);
     }
 
     /// Restores the values of a chunk that was read from disk.
@@ -109,12 +109,12 @@ public final class Chunk {
 
     /// Reads a state into a vector that holds 0 beyond the slots in use.
     public void get(int index, int[] state, int slotsInUse) {
-        layout.unpack(packed, index * stride + STATE, state, slotsInUse);
+        layout.unpack(packed, index * stride + STATE_OFFSET, state, slotsInUse);
     }
 
     /// A word of a packed state, see [PackedLayout#word].
     public long word(int index, int word) {
-        return packed[index * stride + STATE + word];
+        return packed[index * stride + STATE_OFFSET + word];
     }
 
     public long fingerprint(int index) {
@@ -123,7 +123,7 @@ public final class Chunk {
 
     /// Returns a state's sleep set, as a bit set of hosts.
     public long asleep(int index) {
-        return layout.asleep(packed, index * stride + STATE);
+        return layout.asleep(packed, index * stride + STATE_OFFSET);
     }
 
     /// Returns a state's [Predecessor] link.
@@ -163,7 +163,7 @@ public final class Chunk {
         return predecessors;
     }
 
-    /// How many words each state takes, its fingerprint included.
+    /// Returns the number of words per state, including its fingerprint.
     int stride() {
         return stride;
     }

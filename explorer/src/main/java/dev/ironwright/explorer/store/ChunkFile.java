@@ -72,9 +72,9 @@ final class ChunkFile implements AutoCloseable {
     long append(ByteBuffer bytes) {
         long offset = end.getAndAdd(bytes.remaining());
         try {
-            long at = offset;
+            long position = offset;
             while (bytes.hasRemaining()) {
-                at += channel.write(bytes, at);
+                position += channel.write(bytes, position);
             }
             return offset;
         } catch (IOException e) {
@@ -84,16 +84,18 @@ final class ChunkFile implements AutoCloseable {
 
     /// Reads the record at the given offset.
     ChunkRecord read(long offset) {
-        var header = readFully(offset, ChunkRecord.HEADER);
+        var header = readFully(offset, ChunkRecord.HEADER_BYTES);
         int bytes = ChunkRecord.bodyBytes(header);
-        if (bytes < 0 || bytes > end.get() - offset - ChunkRecord.HEADER) {
-            throw new DamageException("invalid record header in " + where(offset));
+        if (bytes < 0 || bytes > end.get() - offset - ChunkRecord.HEADER_BYTES) {
+            throw new DamageException("invalid record header in " + describeLocation(offset));
         }
-        return ChunkRecord.checked(
-                header, readFully(offset + ChunkRecord.HEADER, bytes), where(offset));
+        return ChunkRecord.verified(
+                header,
+                readFully(offset + ChunkRecord.HEADER_BYTES, bytes),
+                describeLocation(offset));
     }
 
-    private String where(long offset) {
+    private String describeLocation(long offset) {
         return "%s at byte %d".formatted(path, offset);
     }
 
@@ -102,11 +104,12 @@ final class ChunkFile implements AutoCloseable {
         try {
             while (bytes.hasRemaining()) {
                 if (channel.read(bytes, offset + bytes.position()) < 0) {
-                    throw new DamageException("unexpected end of " + where(offset));
+                    throw new DamageException("unexpected end of " + describeLocation(offset));
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the state file " + where(offset), e);
+            throw new UncheckedIOException(
+                    "cannot read the state file " + describeLocation(offset), e);
         }
         return bytes.flip();
     }
@@ -117,7 +120,7 @@ final class ChunkFile implements AutoCloseable {
         while (offset < end.get()) {
             var read = read(offset);
             visitor.visit(offset, read);
-            offset += ChunkRecord.HEADER + read.body().capacity();
+            offset += ChunkRecord.HEADER_BYTES + read.body().capacity();
             progress.accept(offset);
         }
     }
@@ -142,7 +145,7 @@ final class ChunkFile implements AutoCloseable {
         return inMemory;
     }
 
-    /// How many bytes were written.
+    /// Returns the number of bytes written.
     long bytes() {
         return end.get();
     }

@@ -32,7 +32,7 @@ public final class ChunkLog implements AutoCloseable {
     private final Map<Integer, ChunkValues> valuesOfSpilled = new ConcurrentHashMap<>();
     private final Deque<long[]> buffers = new ArrayDeque<>();
     private int count;
-    private long held;
+    private long heldBytes;
 
     private ChunkLog(@Nullable ChunkFile file, long memoryBudget) {
         this.file = file;
@@ -65,15 +65,17 @@ public final class ChunkLog implements AutoCloseable {
     public void readAll(Consumer<Chunk> reader, Consumer<Long> progress) {
         requireFile()
                 .forEach(
-                        (offset, read) -> {
-                            if (read.number() < 0 || read.number() >= count || !read.whole()) {
+                        (offset, record) -> {
+                            if (record.number() < 0
+                                    || record.number() >= count
+                                    || !record.hasStates()) {
                                 throw new DamageException(
                                         ("the state file contains an invalid chunk"
                                                         + " (number %d of %d)")
-                                                .formatted(read.number(), count));
+                                                .formatted(record.number(), count));
                             }
-                            offsets[read.number()] = offset;
-                            reader.accept(read.chunk());
+                            offsets[record.number()] = offset;
+                            reader.accept(record.chunk());
                         },
                         progress);
     }
@@ -104,11 +106,11 @@ public final class ChunkLog implements AutoCloseable {
     private void ensureCapacity() {
         int length = offsets.length;
         if (count > length) {
-            int larger = Math.max(2 * length, count);
-            chunks = Arrays.copyOf(chunks, larger);
-            predecessors = Arrays.copyOf(predecessors, larger);
-            offsets = Arrays.copyOf(offsets, larger);
-            Arrays.fill(offsets, length, larger, NOT_WRITTEN);
+            int capacity = Math.max(2 * length, count);
+            chunks = Arrays.copyOf(chunks, capacity);
+            predecessors = Arrays.copyOf(predecessors, capacity);
+            offsets = Arrays.copyOf(offsets, capacity);
+            Arrays.fill(offsets, length, capacity, NOT_WRITTEN);
         }
     }
 
@@ -119,40 +121,40 @@ public final class ChunkLog implements AutoCloseable {
         if (chunk.size() == 0) {
             return;
         }
-        boolean inMemory = hold(chunk);
+        boolean inMemory = tryKeepInMemory(chunk);
         var values = chunk.values();
         if (!inMemory && values != null) {
             valuesOfSpilled.put(chunk.number(), values);
         }
         if (persistent || !inMemory) {
-            long offset = writable().append(ChunkRecord.of(chunk));
-            wrote(chunk.number(), offset);
+            long offset = fileForWriting().append(ChunkRecord.of(chunk));
+            recordOffset(chunk.number(), offset);
         }
     }
 
-    private synchronized boolean hold(Chunk chunk) {
-        if (held + chunk.bytes() > memoryBudget) {
+    private synchronized boolean tryKeepInMemory(Chunk chunk) {
+        if (heldBytes + chunk.bytes() > memoryBudget) {
             return false;
         }
         chunks[chunk.number()] = chunk;
-        held += chunk.bytes();
+        heldBytes += chunk.bytes();
         return true;
     }
 
-    private synchronized ChunkFile writable() {
+    private synchronized ChunkFile fileForWriting() {
         if (file == null) {
             file = ChunkFile.temporary();
         }
         return file;
     }
 
-    private synchronized void wrote(int number, long offset) {
+    private synchronized void recordOffset(int number, long offset) {
         offsets[number] = offset;
     }
 
     /// Takes a chunk for expansion. Returns null if it is empty.
     public @Nullable Chunk take(int number) {
-        var chunk = release(number);
+        var chunk = removeFromMemory(number);
         if (chunk == null) {
             long offset = offsetOf(number);
             if (offset == NOT_WRITTEN) {
@@ -163,7 +165,7 @@ public final class ChunkLog implements AutoCloseable {
             return spilled;
         }
         if (offsetOf(number) == NOT_WRITTEN) {
-            keepPredecessors(
+            storePredecessors(
                     number,
                     chunk.size() == chunk.predecessors().length
                             ? chunk.predecessors()
@@ -172,11 +174,11 @@ public final class ChunkLog implements AutoCloseable {
         return chunk;
     }
 
-    private synchronized @Nullable Chunk release(int number) {
+    private synchronized @Nullable Chunk removeFromMemory(int number) {
         var chunk = chunks[number];
         if (chunk != null) {
             chunks[number] = null;
-            held -= chunk.bytes();
+            heldBytes -= chunk.bytes();
         }
         return chunk;
     }
@@ -185,21 +187,22 @@ public final class ChunkLog implements AutoCloseable {
         return offsets[number];
     }
 
-    /// Retains predecessor links, reserving half of the memory budget for unexpanded states.
-    private void keepPredecessors(int number, long[] ofChunk) {
-        if (holdPredecessors(number, ofChunk)) {
+    /// Stores a chunk's predecessor links in memory, or on disk if memory use would exceed
+    /// half of the budget. The other half is reserved for unexpanded states.
+    private void storePredecessors(int number, long[] links) {
+        if (tryKeepPredecessorsInMemory(number, links)) {
             return;
         }
-        wrote(number, writable().append(ChunkRecord.ofPredecessors(number, ofChunk)));
+        recordOffset(number, fileForWriting().append(ChunkRecord.ofPredecessors(number, links)));
     }
 
-    private synchronized boolean holdPredecessors(int number, long[] ofChunk) {
-        long bytes = (long) Long.BYTES * ofChunk.length;
-        if (held + bytes > memoryBudget / 2) {
+    private synchronized boolean tryKeepPredecessorsInMemory(int number, long[] links) {
+        long bytes = (long) Long.BYTES * links.length;
+        if (heldBytes + bytes > memoryBudget / 2) {
             return false;
         }
-        predecessors[number] = ofChunk;
-        held += bytes;
+        predecessors[number] = links;
+        heldBytes += bytes;
         return true;
     }
 
@@ -219,13 +222,13 @@ public final class ChunkLog implements AutoCloseable {
                 return chunk.predecessor(index);
             }
         }
-        var read = requireFile().read(offsetOf(number));
-        if (read.number() != number) {
+        var record = requireFile().read(offsetOf(number));
+        if (record.number() != number) {
             throw new DamageException(
                     "expected chunk %d in the state file, but found chunk %d"
-                            .formatted(number, read.number()));
+                            .formatted(number, record.number()));
         }
-        return read.predecessors()[index];
+        return record.predecessors()[index];
     }
 
     /// Returns the number of allocated chunks.
@@ -235,7 +238,7 @@ public final class ChunkLog implements AutoCloseable {
 
     /// The bytes of memory that chunks take.
     public synchronized long memoryBytes() {
-        return held + 20L * offsets.length;
+        return heldBytes + 20L * offsets.length;
     }
 
     /// Returns the file's size if it is on a RAM-backed file system, otherwise 0.

@@ -10,52 +10,59 @@ import java.util.zip.CRC32C;
 ///
 /// @param number the chunk's index in the state log
 /// @param size the number of states
-/// @param places the number of field widths in the layout; 0 if only links are stored
+/// @param fieldCount the number of field widths in the layout; 0 if only links are stored
 /// @param body the bytes after the header
-record ChunkRecord(int number, int size, int places, ByteBuffer body) {
+record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
 
     /// The bytes before the body.
-    static final int HEADER = 24;
+    static final int HEADER_BYTES = 24;
 
     private static final int MAGIC = 0x31435749;
-    private static final int CHECKED = 20;
+    private static final int CHECKSUM_OFFSET = 20;
 
     /// Encodes a complete chunk.
     static ByteBuffer of(Chunk chunk) {
         var layout = chunk.layout();
-        int places = layout.slotCount() + 1;
+        int fieldCount = layout.slotCount() + 1;
         int words = chunk.size() * chunk.stride();
-        var bytes = begin(chunk.number(), chunk.size(), places, widths(places) + 8 * words);
-        for (int place = 0; place < places; place++) {
-            bytes.put((byte) layout.width(place));
+        var bytes =
+                allocateWithHeader(
+                        chunk.number(),
+                        chunk.size(),
+                        fieldCount,
+                        widthTableBytes(fieldCount) + 8 * words);
+        for (int field = 0; field < fieldCount; field++) {
+            bytes.put((byte) layout.width(field));
         }
-        bytes.position(HEADER + widths(places));
+        bytes.position(HEADER_BYTES + widthTableBytes(fieldCount));
         putAll(bytes, chunk.packed(), words);
         putAll(bytes, chunk.predecessors(), chunk.size());
-        return sealed(bytes);
+        return withChecksum(bytes);
     }
 
     /// Encodes only the predecessor links of a chunk.
     static ByteBuffer ofPredecessors(int number, long[] predecessors) {
-        var bytes = begin(number, predecessors.length, 0, 0);
+        var bytes = allocateWithHeader(number, predecessors.length, 0, 0);
         putAll(bytes, predecessors, predecessors.length);
-        return sealed(bytes);
+        return withChecksum(bytes);
     }
 
-    private static ByteBuffer begin(int number, int size, int places, int stateBytes) {
+    private static ByteBuffer allocateWithHeader(
+            int number, int size, int fieldCount, int stateBytes) {
         int body = stateBytes + 8 * size;
-        var bytes = ByteBuffer.allocate(HEADER + body).order(ByteOrder.LITTLE_ENDIAN);
+        var bytes = ByteBuffer.allocate(HEADER_BYTES + body).order(ByteOrder.LITTLE_ENDIAN);
         return bytes.putInt(MAGIC)
                 .putInt(number)
                 .putInt(size)
-                .putInt(places)
+                .putInt(fieldCount)
                 .putInt(body)
                 .putInt(0);
     }
 
-    /// Each field width takes one byte, and the total is padded to a multiple of 8.
-    private static int widths(int places) {
-        return places + 7 & ~7;
+    /// Returns the size of the table of field widths: one byte per field, padded to a multiple
+    /// of 8.
+    private static int widthTableBytes(int fieldCount) {
+        return fieldCount + 7 & ~7;
     }
 
     private static void putAll(ByteBuffer bytes, long[] words, int count) {
@@ -63,14 +70,16 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
         bytes.position(bytes.position() + 8 * count);
     }
 
-    private static ByteBuffer sealed(ByteBuffer bytes) {
+    private static ByteBuffer withChecksum(ByteBuffer bytes) {
         bytes.flip();
-        return bytes.putInt(CHECKED, checksum(bytes, bytes.slice(HEADER, bytes.limit() - HEADER)));
+        return bytes.putInt(
+                CHECKSUM_OFFSET,
+                checksum(bytes, bytes.slice(HEADER_BYTES, bytes.limit() - HEADER_BYTES)));
     }
 
     private static int checksum(ByteBuffer header, ByteBuffer body) {
         var crc = new CRC32C();
-        crc.update(header.slice(0, CHECKED));
+        crc.update(header.slice(0, CHECKSUM_OFFSET));
         crc.update(body.duplicate());
         return (int) crc.getValue();
     }
@@ -85,34 +94,37 @@ record ChunkRecord(int number, int size, int places, ByteBuffer body) {
 
     /// Decodes a record and verifies its checksum.
     ///
-    /// @param where the location for the error message
-    static ChunkRecord checked(ByteBuffer header, ByteBuffer body, String where) {
-        if (header.getInt(CHECKED) != checksum(header, body)) {
-            throw new DamageException("checksum mismatch in " + where);
+    /// @param location the location for the error message
+    static ChunkRecord verified(ByteBuffer header, ByteBuffer body, String location) {
+        if (header.getInt(CHECKSUM_OFFSET) != checksum(header, body)) {
+            throw new DamageException("checksum mismatch in " + location);
         }
         return new ChunkRecord(header.getInt(4), header.getInt(8), header.getInt(12), body);
     }
 
-    /// True when the states themselves were written.
-    boolean whole() {
-        return places > 0;
+    /// Returns true if the record contains the states, and not only their predecessor links.
+    boolean hasStates() {
+        return fieldCount > 0;
     }
 
     long[] predecessors() {
-        return words(body.capacity() - 8 * size, size);
+        return readWords(body.capacity() - 8 * size, size);
     }
 
     /// Decodes the chunk. The record must contain the states.
     Chunk chunk() {
-        var widths = new int[places - 1];
+        var widths = new int[fieldCount - 1];
         Arrays.setAll(widths, body::get);
-        var layout = new PackedLayout(widths, body.get(places - 1));
-        int from = widths(places);
+        var layout = new PackedLayout(widths, body.get(fieldCount - 1));
+        int from = widthTableBytes(fieldCount);
         return Chunk.of(
-                number, layout, predecessors(), words(from, body.capacity() / 8 - from / 8 - size));
+                number,
+                layout,
+                predecessors(),
+                readWords(from, body.capacity() / 8 - from / 8 - size));
     }
 
-    private long[] words(int from, int count) {
+    private long[] readWords(int from, int count) {
         var words = new long[count];
         body.slice(from, 8 * count).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().get(words);
         return words;

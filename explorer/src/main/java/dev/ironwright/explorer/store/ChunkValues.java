@@ -31,13 +31,13 @@ public final class ChunkValues {
     }
 
     /// Stores the values of the state with this index, which must follow the previous one.
-    void set(int index, Object[] ofState) {
-        int at = index * slots.length;
-        if (at == values.length) {
-            values = Arrays.copyOf(values, 4 * at);
+    void set(int index, Object[] stateValues) {
+        int offset = index * slots.length;
+        if (offset == values.length) {
+            values = Arrays.copyOf(values, 4 * offset);
         }
         for (int i = 0; i < slots.length; i++) {
-            values[at + i] = ofState[i];
+            values[offset + i] = stateValues[i];
         }
     }
 }

@@ -9,15 +9,15 @@ import java.util.Arrays;
 /// depth limit could be missed.
 public final class DepthMap implements VisitedSet {
 
-    private static final int SMALLEST = 1 << 12;
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+    private static final int INITIAL_CAPACITY = 1 << 12;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final int EXPANDED = 1;
 
-    private long[] fingerprints = new long[SMALLEST];
+    private long[] fingerprints = new long[INITIAL_CAPACITY];
 
     /// Bit 0 is the expanded flag, bits 1-31 the depth, and the upper half the previous depth.
     /// Zero marks an empty slot.
-    private long[] marks = new long[SMALLEST];
+    private long[] entries = new long[INITIAL_CAPACITY];
 
     private int size;
     private int depth = 1;
@@ -30,31 +30,31 @@ public final class DepthMap implements VisitedSet {
     @Override
     public boolean add(long fingerprint) {
         int slot = find(fingerprint);
-        int known = depthAt(slot);
-        if (known == 0) {
+        int knownDepth = depthAt(slot);
+        if (knownDepth == 0) {
             if (size == fingerprints.length / 4 * 3) {
                 grow();
                 slot = find(fingerprint);
             }
             size++;
             fingerprints[slot] = fingerprint;
-            marks[slot] = (long) depth << 1;
+            entries[slot] = (long) depth << 1;
             return true;
         }
-        if (known <= depth) {
+        if (knownDepth <= depth) {
             return false;
         }
-        marks[slot] = (long) known << 32 | (long) depth << 1 | marks[slot] & EXPANDED;
+        entries[slot] = (long) knownDepth << 32 | (long) depth << 1 | entries[slot] & EXPANDED;
         return true;
     }
 
     private int depthAt(int slot) {
-        return (int) marks[slot] >>> 1;
+        return (int) entries[slot] >>> 1;
     }
 
     /// Returns a state's depth before it was last added, or 0 if it was new.
     public int before(long fingerprint) {
-        return (int) (marks[find(fingerprint)] >>> 32);
+        return (int) (entries[find(fingerprint)] >>> 32);
     }
 
     /// Returns the minimum depth at which a state was reached.
@@ -65,18 +65,18 @@ public final class DepthMap implements VisitedSet {
     /// Marks a state as expanded. Returns false if it already was.
     public boolean expand(long fingerprint) {
         int slot = find(fingerprint);
-        boolean first = (marks[slot] & EXPANDED) == 0;
-        marks[slot] |= EXPANDED;
+        boolean first = (entries[slot] & EXPANDED) == 0;
+        entries[slot] |= EXPANDED;
         return first;
     }
 
-    private int home(long fingerprint) {
-        return (int) (fingerprint * SPREAD >>> 33) & fingerprints.length - 1;
+    private int homeSlot(long fingerprint) {
+        return (int) (fingerprint * HASH_MULTIPLIER >>> 33) & fingerprints.length - 1;
     }
 
     private int find(long fingerprint) {
-        int slot = home(fingerprint);
-        while (marks[slot] != 0 && fingerprints[slot] != fingerprint) {
+        int slot = homeSlot(fingerprint);
+        while (entries[slot] != 0 && fingerprints[slot] != fingerprint) {
             slot = slot + 1 & fingerprints.length - 1;
         }
         return slot;
@@ -87,14 +87,14 @@ public final class DepthMap implements VisitedSet {
             throw new OutOfMemoryError("the visited set is full at %,d states".formatted(size));
         }
         var oldFingerprints = fingerprints;
-        var oldMarks = marks;
+        var oldEntries = entries;
         fingerprints = new long[2 * oldFingerprints.length];
-        marks = new long[2 * oldMarks.length];
-        for (int i = 0; i < oldMarks.length; i++) {
-            if (oldMarks[i] != 0) {
+        entries = new long[2 * oldEntries.length];
+        for (int i = 0; i < oldEntries.length; i++) {
+            if (oldEntries[i] != 0) {
                 int slot = find(oldFingerprints[i]);
                 fingerprints[slot] = oldFingerprints[i];
-                marks[slot] = oldMarks[i];
+                entries[slot] = oldEntries[i];
             }
         }
     }
@@ -102,6 +102,6 @@ public final class DepthMap implements VisitedSet {
     @Override
     public void close() {
         fingerprints = new long[1];
-        marks = Arrays.copyOf(marks, 1);
+        entries = Arrays.copyOf(entries, 1);
     }
 }

@@ -9,21 +9,21 @@ public final class FingerprintBatch {
     private static final int NONE = -1;
 
     private long[] fingerprints;
-    private boolean[] fresh;
+    private boolean[] isNew;
     private int size;
 
     /// The heads and links of one list of pending insertions per segment.
-    private final int[] firsts = new int[FingerprintSet.SEGMENTS];
+    private final int[] listHeads = new int[FingerprintSet.SEGMENTS];
 
-    private int[] following;
+    private int[] nextIndexes;
 
     @SuppressWarnings("UnusedVariable") // keeps the prefetch reads alive
-    private long touched;
+    private long prefetchSink;
 
     public FingerprintBatch(int capacity) {
         fingerprints = new long[capacity];
-        fresh = new boolean[capacity];
-        following = new int[capacity];
+        isNew = new boolean[capacity];
+        nextIndexes = new int[capacity];
     }
 
     public int size() {
@@ -39,14 +39,14 @@ public final class FingerprintBatch {
         if (size + more > fingerprints.length) {
             int length = 2 * (size + more);
             fingerprints = Arrays.copyOf(fingerprints, length);
-            fresh = Arrays.copyOf(fresh, length);
-            following = Arrays.copyOf(following, length);
+            isNew = Arrays.copyOf(isNew, length);
+            nextIndexes = Arrays.copyOf(nextIndexes, length);
         }
     }
 
     public void add(long fingerprint) {
         fingerprints[size] = fingerprint;
-        fresh[size++] = false;
+        isNew[size++] = false;
     }
 
     public long fingerprint(int i) {
@@ -55,36 +55,36 @@ public final class FingerprintBatch {
 
     /// Returns true if [VisitedSet#addAll] found this fingerprint to be new.
     public boolean isFresh(int i) {
-        return fresh[i];
+        return isNew[i];
     }
 
     void markFresh(int i) {
-        fresh[i] = true;
+        isNew[i] = true;
     }
 
     /// Consumes prefetch reads, so that the JIT compiler cannot eliminate them.
-    void touched(long near) {
-        touched ^= near;
+    void consumePrefetch(long prefetched) {
+        prefetchSink ^= prefetched;
     }
 
     /// Clears the lists of pending insertions.
     void clearPending() {
-        Arrays.fill(firsts, NONE);
+        Arrays.fill(listHeads, NONE);
     }
 
     /// Prepends an entry to a segment's list.
-    void putFirst(int segment, int i) {
-        following[i] = firsts[segment];
-        firsts[segment] = i;
+    void prepend(int segment, int i) {
+        nextIndexes[i] = listHeads[segment];
+        listHeads[segment] = i;
     }
 
     /// Returns the first entry in a segment's list, or -1.
     int first(int segment) {
-        return firsts[segment];
+        return listHeads[segment];
     }
 
     /// Returns the next entry in the same list, or -1.
-    int after(int i) {
-        return following[i];
+    int nextInList(int i) {
+        return nextIndexes[i];
     }
 }

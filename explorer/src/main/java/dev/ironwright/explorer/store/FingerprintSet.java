@@ -27,27 +27,27 @@ public final class FingerprintSet implements VisitedSet {
 
     private static final int SEGMENT_BITS = 6;
     static final int SEGMENTS = 1 << SEGMENT_BITS;
-    private static final long SMALLEST = 1 << 9;
+    private static final long INITIAL_SLOTS = 1 << 9;
 
     /// The slot count at which a segment switches to huge pages.
-    private static final long HUGE = ReservedMemory.HUGE_PAGE / JAVA_LONG.byteSize();
+    private static final long HUGE_PAGE_SLOTS = ReservedMemory.HUGE_PAGE / JAVA_LONG.byteSize();
 
     /// Segments up to this size (1 GiB in total) are tuned for speed, larger ones for memory.
-    private static final long SMALL = 1 << 21;
+    private static final long SMALL_SEGMENT_SLOTS = 1 << 21;
 
     /// Segments below this size (64 MiB in total) stay sparse and double, so that insertions shift
     /// and resizes move fewer entries.
-    private static final long TINY = 1 << 16;
+    private static final long TINY_SEGMENT_SLOTS = 1 << 16;
 
     /// The maximum number of overflow slots at the end of a segment.
     private static final long MAX_OVERFLOW = 1 << 9;
 
     /// The Fibonacci hashing multiplier: the odd number nearest to 2^64 divided by the golden
     /// ratio.
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-    /// `SPREAD * SPREAD_INVERSE` is 1.
-    private static final long SPREAD_INVERSE = 0xF1DE83E19937733DL;
+    /// `HASH_MULTIPLIER * SPREAD_INVERSE` is 1.
+    private static final long HASH_MULTIPLIER_INVERSE = 0xF1DE83E19937733DL;
 
     private static final long EMPTY = 0;
     private static final VarHandle WORDS = JAVA_LONG.varHandle();
@@ -57,7 +57,8 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Spans all addresses, which avoids bounds and lifetime checks on the hot path.
     @SuppressWarnings("restricted") // only reserved addresses are accessed
-    private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
+    private static final MemorySegment ADDRESS_SPACE =
+            MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
     /// The interval between lock attempts while a segment is resized.
     private static final long PARKED_NANOS = 20_000;
@@ -73,7 +74,7 @@ public final class FingerprintSet implements VisitedSet {
     private final AtomicIntegerArray locks = new AtomicIntegerArray(SEGMENTS * 2 * PADDING);
 
     /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
-    private final AtomicBoolean zero = new AtomicBoolean();
+    private final AtomicBoolean containsZero = new AtomicBoolean();
 
     /// Creates a set limited only by available memory.
     public FingerprintSet() {
@@ -88,7 +89,7 @@ public final class FingerprintSet implements VisitedSet {
         stride = (pages - 1 | 1) * ReservedMemory.HUGE_PAGE;
         base = reservation.memory().address();
         for (int segment = 0; segment < SEGMENTS; segment++) {
-            slots.set(segment, SMALLEST);
+            slots.set(segment, INITIAL_SLOTS);
         }
     }
 
@@ -98,9 +99,9 @@ public final class FingerprintSet implements VisitedSet {
     @Override
     public boolean add(long fingerprint) {
         if (fingerprint == EMPTY) {
-            return !zero.getAndSet(true);
+            return !containsZero.getAndSet(true);
         }
-        long entry = fingerprint * SPREAD;
+        long entry = fingerprint * HASH_MULTIPLIER;
         if (contains(entry)) {
             return false;
         }
@@ -120,9 +121,9 @@ public final class FingerprintSet implements VisitedSet {
         prefetch(batch);
         batch.clearPending();
         for (int i = batch.size() - 1; i >= 0; i--) {
-            long entry = batch.fingerprint(i) * SPREAD;
+            long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
             if (entry == EMPTY || !contains(entry)) {
-                batch.putFirst(segmentOf(entry), i);
+                batch.prepend(segmentOf(entry), i);
             }
         }
         for (int segment = 0; segment < SEGMENTS; segment++) {
@@ -133,21 +134,21 @@ public final class FingerprintSet implements VisitedSet {
     }
 
     private void prefetch(FingerprintBatch batch) {
-        long near = 0;
+        long prefetched = 0;
         for (int i = 0; i < batch.size(); i++) {
-            long entry = batch.fingerprint(i) * SPREAD;
+            long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
             int segment = segmentOf(entry);
-            near ^= get(segment, home(entry, slots.getOpaque(segment)));
+            prefetched ^= get(segment, homeSlot(entry, slots.getOpaque(segment)));
         }
-        batch.touched(near);
+        batch.consumePrefetch(prefetched);
     }
 
     private void putAll(int segment, FingerprintBatch batch) {
         lock(segment);
         try {
-            for (int i = batch.first(segment); i >= 0; i = batch.after(i)) {
-                long entry = batch.fingerprint(i) * SPREAD;
-                if (entry == EMPTY ? !zero.getAndSet(true) : put(segment, entry)) {
+            for (int i = batch.first(segment); i >= 0; i = batch.nextInList(i)) {
+                long entry = batch.fingerprint(i) * HASH_MULTIPLIER;
+                if (entry == EMPTY ? !containsZero.getAndSet(true) : put(segment, entry)) {
                     batch.markFresh(i);
                 }
             }
@@ -158,7 +159,7 @@ public final class FingerprintSet implements VisitedSet {
 
     private boolean contains(long entry) {
         int segment = segmentOf(entry);
-        return find(segment, entry, home(entry, slots.getOpaque(segment))) >= 0;
+        return find(segment, entry, homeSlot(entry, slots.getOpaque(segment))) >= 0;
     }
 
     private static int segmentOf(long entry) {
@@ -166,16 +167,16 @@ public final class FingerprintSet implements VisitedSet {
     }
 
     /// Returns an entry's home slot in a segment of `count` slots.
-    private static long home(long entry, long count) {
+    private static long homeSlot(long entry, long count) {
         return Math.unsignedMultiplyHigh(entry << SEGMENT_BITS, count);
     }
 
     private long get(int segment, long slot) {
-        return (long) WORDS.getAcquire(ALL, base + segment * stride + (slot << 3));
+        return (long) WORDS.getAcquire(ADDRESS_SPACE, base + segment * stride + (slot << 3));
     }
 
     private void set(int segment, long slot, long entry) {
-        WORDS.setRelease(ALL, base + segment * stride + (slot << 3), entry);
+        WORDS.setRelease(ADDRESS_SPACE, base + segment * stride + (slot << 3), entry);
     }
 
     /// Returns an entry's slot, or the complement of its insertion point. The scan terminates
@@ -194,10 +195,11 @@ public final class FingerprintSet implements VisitedSet {
         }
     }
 
-    /// Callers hold the lock of the segment.
+    /// Inserts an entry, growing the segment if necessary. Returns false if it was already
+    /// present. The caller must hold the segment's lock.
     private boolean put(int segment, long entry) {
         long count = slots.get(segment);
-        long slot = ~find(segment, entry, home(entry, count));
+        long slot = ~find(segment, entry, homeSlot(entry, count));
         if (slot < 0) {
             return false;
         }
@@ -217,7 +219,7 @@ public final class FingerprintSet implements VisitedSet {
         while (get(segment, empty) != EMPTY) {
             empty++;
         }
-        if (empty >= last(count)) {
+        if (empty >= lastSlot(count)) {
             return false;
         }
         for (long to = empty; to > slot; to--) {
@@ -226,7 +228,8 @@ public final class FingerprintSet implements VisitedSet {
         return true;
     }
 
-    /// A spin lock, held only for nanoseconds except during a resize.
+    /// Acquires a segment's spin lock, which is held only for nanoseconds except during a
+    /// resize.
     private void lock(int segment) {
         int spins = 0;
         while (!locks.weakCompareAndSetAcquire(segment * 2 * PADDING, 0, 1)) {
@@ -243,56 +246,63 @@ public final class FingerprintSet implements VisitedSet {
     }
 
     private static long maxEntries(long count) {
-        return count <= TINY ? count / 8 * 5 : count <= SMALL ? count / 5 * 4 : count / 25 * 23;
+        return count <= TINY_SEGMENT_SLOTS
+                ? count / 8 * 5
+                : count <= SMALL_SEGMENT_SLOTS ? count / 5 * 4 : count / 25 * 23;
     }
 
     /// Returns the last slot of a segment with `count` home slots.
-    private static long last(long count) {
+    private static long lastSlot(long count) {
         return count + Math.min(MAX_OVERFLOW, count / 8) - 1;
     }
 
     /// Resizes a segment, and publishes the new size after all entries have moved.
     private void grow(int segment, long count) {
-        long room = (stride >> 3) - MAX_OVERFLOW;
-        long more = count;
+        long maxCount = (stride >> 3) - MAX_OVERFLOW;
+        long newCount = count;
         do {
-            if (more == room) {
+            if (newCount == maxCount) {
                 throw new OutOfMemoryError(
                         "the visited set is full at %,d states (%,d bytes)"
                                 .formatted(size(), SEGMENTS * stride));
             }
-            more =
+            newCount =
                     Math.min(
-                            room,
-                            more + (more <= TINY ? more : more < SMALL ? more / 2 : more / 16));
-        } while (!fits(segment, count, more));
-        if (count < HUGE && more >= HUGE) {
-            makeHuge(segment, count);
+                            maxCount,
+                            newCount
+                                    + (newCount <= TINY_SEGMENT_SLOTS
+                                            ? newCount
+                                            : newCount < SMALL_SEGMENT_SLOTS
+                                                    ? newCount / 2
+                                                    : newCount / 16));
+        } while (!fits(segment, count, newCount));
+        if (count < HUGE_PAGE_SLOTS && newCount >= HUGE_PAGE_SLOTS) {
+            useHugePages(segment, count);
         }
-        rehash(segment, count, more);
-        slots.set(segment, more);
+        rehash(segment, count, newCount);
+        slots.set(segment, newCount);
     }
 
-    /// Returns true if all entries fit after resizing to `more` home slots.
-    private boolean fits(int segment, long count, long more) {
-        long free = 0;
-        for (long slot = 0; slot < last(count); slot++) {
+    /// Returns true if all entries fit after resizing to `newCount` home slots.
+    private boolean fits(int segment, long count, long newCount) {
+        long nextFree = 0;
+        for (long slot = 0; slot < lastSlot(count); slot++) {
             long entry = get(segment, slot);
             if (entry != EMPTY) {
-                free = Math.max(free, home(entry, more)) + 1;
+                nextFree = Math.max(nextFree, homeSlot(entry, newCount)) + 1;
             }
         }
-        return free <= last(more);
+        return nextFree <= lastSlot(newCount);
     }
 
     /// Moves a segment to huge pages, which requires emptying it first.
-    private void makeHuge(int segment, long count) {
-        var all = new long[(int) last(count)];
+    private void useHugePages(int segment, long count) {
+        var all = new long[(int) lastSlot(count)];
         for (int slot = 0; slot < all.length; slot++) {
             all[slot] = get(segment, slot);
             set(segment, slot, EMPTY);
         }
-        reservation.makeHuge(segment * stride, stride);
+        reservation.useHugePages(segment * stride, stride);
         for (int slot = 0; slot < all.length; slot++) {
             set(segment, slot, all[slot]);
         }
@@ -300,47 +310,47 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Rehashes in place: compacts all entries at the end, then moves each to its new slot in
     /// ascending order. No entry moves past its compacted position.
-    private void rehash(int segment, long count, long more) {
-        long end = last(more);
+    private void rehash(int segment, long count, long newCount) {
+        long end = lastSlot(newCount);
         long first = end;
-        for (long slot = last(count) - 1; slot >= 0; slot--) {
+        for (long slot = lastSlot(count) - 1; slot >= 0; slot--) {
             long entry = get(segment, slot);
             if (entry != EMPTY) {
                 set(segment, slot, EMPTY);
                 set(segment, --first, entry);
             }
         }
-        long free = 0;
+        long nextFree = 0;
         for (long slot = first; slot < end; slot++) {
             long entry = get(segment, slot);
             set(segment, slot, EMPTY);
-            free = Math.max(free, home(entry, more));
-            set(segment, free++, entry);
+            nextFree = Math.max(nextFree, homeSlot(entry, newCount));
+            set(segment, nextFree++, entry);
         }
     }
 
     /// The number of fingerprints.
     public long size() {
         return IntStream.range(0, SEGMENTS).mapToLong(i -> sizes.getOpaque(i * PADDING)).sum()
-                + (zero.get() ? 1 : 0);
+                + (containsZero.get() ? 1 : 0);
     }
 
     /// The memory that it takes, in bytes.
     public long bytes() {
-        return IntStream.range(0, SEGMENTS).mapToLong(i -> last(slots.get(i)) + 1).sum() << 3;
+        return IntStream.range(0, SEGMENTS).mapToLong(i -> lastSlot(slots.get(i)) + 1).sum() << 3;
     }
 
     /// Visits every fingerprint in unspecified order. Must not run concurrently with
     /// insertions.
     public void forEach(LongConsumer action) {
-        if (zero.get()) {
+        if (containsZero.get()) {
             action.accept(EMPTY);
         }
         for (int segment = 0; segment < SEGMENTS; segment++) {
-            for (long slot = 0; slot < last(slots.get(segment)); slot++) {
+            for (long slot = 0; slot < lastSlot(slots.get(segment)); slot++) {
                 long entry = get(segment, slot);
                 if (entry != EMPTY) {
-                    action.accept(entry * SPREAD_INVERSE);
+                    action.accept(entry * HASH_MULTIPLIER_INVERSE);
                 }
             }
         }

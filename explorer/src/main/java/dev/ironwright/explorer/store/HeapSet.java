@@ -9,69 +9,70 @@ import java.util.function.LongConsumer;
 /// [FingerprintSet], but is much cheaper to create and release.
 public final class HeapSet implements VisitedSet {
 
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final long EMPTY = 0;
 
     private volatile long[] slots = new long[1 << 6];
     private int size;
 
     /// Tracks fingerprint 0 separately, because 0 marks an empty slot.
-    private volatile boolean zero;
+    private volatile boolean containsZero;
 
     @Override
     public boolean add(long fingerprint) {
         if (fingerprint == EMPTY) {
-            boolean added = !zero;
-            zero = true;
+            boolean added = !containsZero;
+            containsZero = true;
             return added;
         }
-        var all = slots;
-        int slot = find(all, fingerprint);
-        if (all[slot] == fingerprint) {
+        var table = slots;
+        int slot = find(table, fingerprint);
+        if (table[slot] == fingerprint) {
             return false;
         }
-        all[slot] = fingerprint;
-        if (++size > all.length / 3 * 2) {
-            grow(all);
+        table[slot] = fingerprint;
+        if (++size > table.length / 3 * 2) {
+            grow(table);
         }
         return true;
     }
 
     public boolean contains(long fingerprint) {
-        var all = slots;
-        return fingerprint == EMPTY ? zero : all[find(all, fingerprint)] == fingerprint;
+        var table = slots;
+        return fingerprint == EMPTY ? containsZero : table[find(table, fingerprint)] == fingerprint;
     }
 
     /// Returns a fingerprint's slot or insertion point.
-    private static int find(long[] all, long fingerprint) {
-        int slot = home(all, fingerprint);
-        while (all[slot] != EMPTY && all[slot] != fingerprint) {
-            slot = slot + 1 & all.length - 1;
+    private static int find(long[] table, long fingerprint) {
+        int slot = homeSlot(table, fingerprint);
+        while (table[slot] != EMPTY && table[slot] != fingerprint) {
+            slot = slot + 1 & table.length - 1;
         }
         return slot;
     }
 
-    private static int home(long[] all, long fingerprint) {
-        return (int) (fingerprint * SPREAD >>> 1 + Long.numberOfLeadingZeros(all.length));
+    private static int homeSlot(long[] table, long fingerprint) {
+        return (int)
+                (fingerprint * HASH_MULTIPLIER >>> 1 + Long.numberOfLeadingZeros(table.length));
     }
 
-    private void grow(long[] all) {
-        if (all.length == 1 << 30) {
+    private void grow(long[] table) {
+        if (table.length == 1 << 30) {
             throw new OutOfMemoryError("too many fingerprints for one array: " + size);
         }
-        var more = new long[2 * all.length];
-        for (long each : all) {
+        var larger = new long[2 * table.length];
+        for (long each : table) {
             if (each != EMPTY) {
-                more[find(more, each)] = each;
+                larger[find(larger, each)] = each;
             }
         }
-        slots = more;
+        slots = larger;
     }
 
     /// Visits every fingerprint in unspecified order. Must not run concurrently with
     /// insertions.
     public void forEach(LongConsumer action) {
-        if (zero) {
+        if (containsZero) {
             action.accept(EMPTY);
         }
         for (long each : slots) {

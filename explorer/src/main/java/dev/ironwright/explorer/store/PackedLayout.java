@@ -23,28 +23,28 @@ public final class PackedLayout {
     }
 
     /// @param bits the width of each slot; slots beyond the array hold 0
-    /// @param asleepBits the width of the set of hosts that sleep
-    public PackedLayout(int[] bits, int asleepBits) {
+    /// @param sleepSetBits the width of the set of hosts that sleep
+    public PackedLayout(int[] bits, int sleepSetBits) {
         slotCount = bits.length;
         this.bits = Arrays.copyOf(bits, slotCount + 1);
-        this.bits[slotCount] = asleepBits;
+        this.bits[slotCount] = sleepSetBits;
         word = new int[slotCount + 1];
         shift = new int[slotCount + 1];
         mask = new long[slotCount + 1];
-        int at = 0;
-        int free = Long.SIZE;
-        for (int place = 0; place <= slotCount; place++) {
-            int width = this.bits[place];
-            if (width > free) {
-                at++;
-                free = Long.SIZE;
+        int offset = 0;
+        int freeBits = Long.SIZE;
+        for (int field = 0; field <= slotCount; field++) {
+            int width = this.bits[field];
+            if (width > freeBits) {
+                offset++;
+                freeBits = Long.SIZE;
             }
-            word[place] = at;
-            shift[place] = Long.SIZE - free & Long.SIZE - 1;
-            mask[place] = width == 0 ? 0 : -1L >>> Long.SIZE - width;
-            free -= width;
+            word[field] = offset;
+            shift[field] = Long.SIZE - freeBits & Long.SIZE - 1;
+            mask[field] = width == 0 ? 0 : -1L >>> Long.SIZE - width;
+            freeBits -= width;
         }
-        words = at + 1;
+        words = offset + 1;
     }
 
     /// Returns the number of words per state.
@@ -58,8 +58,8 @@ public final class PackedLayout {
     }
 
     /// Returns the width of a slot, or of the sleep set, which follows the last slot.
-    int width(int place) {
-        return bits[place];
+    int width(int field) {
+        return bits[field];
     }
 
     /// The bits that a slot takes; 0 when it holds 0 everywhere.
@@ -82,8 +82,8 @@ public final class PackedLayout {
         return this == other || Arrays.equals(bits, other.bits);
     }
 
-    /// A layout in which this state fits too, with a bit to spare for each slot that grows.
-    public PackedLayout widenedFor(int[] state, int slotsInUse, long asleep) {
+    /// Returns a layout that also fits this state. A wide slot that grows gets one spare bit.
+    public PackedLayout widenedFor(int[] state, int slotsInUse, long sleepSet) {
         var wider = Arrays.copyOf(bits, Math.max(slotCount, slotsInUse));
         Arrays.fill(wider, slotCount, wider.length, 0);
         for (int slot = 0; slot < slotsInUse; slot++) {
@@ -92,15 +92,15 @@ public final class PackedLayout {
                 wider[slot] = Math.min(31, needed + (needed > 3 ? 1 : 0));
             }
         }
-        return new PackedLayout(wider, Math.max(asleepBits(), bitsOf(asleep)));
+        return new PackedLayout(wider, Math.max(sleepSetBits(), bitsOf(sleepSet)));
     }
 
-    private int asleepBits() {
+    private int sleepSetBits() {
         return bits[slotCount];
     }
 
-    private static int bitsOf(long asleep) {
-        return Long.SIZE - Long.numberOfLeadingZeros(asleep);
+    private static int bitsOf(long sleepSet) {
+        return Long.SIZE - Long.numberOfLeadingZeros(sleepSet);
     }
 
     /// Returns the narrowest layout that is at least as wide as both.
@@ -109,7 +109,7 @@ public final class PackedLayout {
         for (int slot = 0; slot < wider.length; slot++) {
             wider[slot] = Math.max(widthOf(slot), other.widthOf(slot));
         }
-        return new PackedLayout(wider, Math.max(asleepBits(), other.asleepBits()));
+        return new PackedLayout(wider, Math.max(sleepSetBits(), other.sleepSetBits()));
     }
 
     private int widthOf(int slot) {
@@ -117,7 +117,7 @@ public final class PackedLayout {
     }
 
     /// Packs a state. Returns false if it does not fit, leaving `into` undefined.
-    boolean pack(int[] state, int slotsInUse, long asleep, long[] into, int at) {
+    boolean pack(int[] state, int slotsInUse, long sleepSet, long[] into, int offset) {
         int overflow = 0;
         for (int slot = slotCount; slot < slotsInUse; slot++) {
             overflow |= state[slot];
@@ -128,25 +128,25 @@ public final class PackedLayout {
             long id = state[slot];
             overflow |= (int) (id >>> bits[slot]);
             if (word[slot] != current) {
-                into[at + current] = packed;
+                into[offset + current] = packed;
                 packed = 0;
                 current = word[slot];
             }
             packed |= id << shift[slot];
         }
         if (word[slotCount] != current) {
-            into[at + current] = packed;
+            into[offset + current] = packed;
             packed = 0;
             current = word[slotCount];
         }
-        into[at + current] = packed | (asleep & mask[slotCount]) << shift[slotCount];
-        return overflow == 0 && (asleep & ~mask[slotCount]) == 0;
+        into[offset + current] = packed | (sleepSet & mask[slotCount]) << shift[slotCount];
+        return overflow == 0 && (sleepSet & ~mask[slotCount]) == 0;
     }
 
     /// Unpacks a state into a vector that holds 0 beyond the slots in use.
-    void unpack(long[] from, int at, int[] state, int slotsInUse) {
+    void unpack(long[] from, int offset, int[] state, int slotsInUse) {
         for (int slot = 0; slot < slotCount; slot++) {
-            state[slot] = (int) (from[at + word[slot]] >>> shift[slot] & mask[slot]);
+            state[slot] = (int) (from[offset + word[slot]] >>> shift[slot] & mask[slot]);
         }
         if (slotCount < slotsInUse) {
             Arrays.fill(state, slotCount, slotsInUse, 0);
@@ -154,7 +154,7 @@ public final class PackedLayout {
     }
 
     /// The hosts that sleep in a state, as a set of bits.
-    long asleep(long[] from, int at) {
-        return from[at + word[slotCount]] >>> shift[slotCount] & mask[slotCount];
+    long asleep(long[] from, int offset) {
+        return from[offset + word[slotCount]] >>> shift[slotCount] & mask[slotCount];
     }
 }

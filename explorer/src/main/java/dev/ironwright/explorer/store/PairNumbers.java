@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /// Thread-safe. Lookups take no lock, and insertions lock one stripe of the table.
 final class PairNumbers {
 
-    private static final int PARTS = 1 << 6;
-    private static final int SMALLEST = 1 << 6;
+    private static final int STRIPES = 1 << 6;
+    private static final int INITIAL_CAPACITY = 1 << 6;
     private static final VarHandle KEYS = MethodHandles.arrayElementVarHandle(long[].class);
 
     private final AtomicInteger next;
-    private final Part[] parts =
-            IntStream.range(0, PARTS).mapToObj(_ -> new Part()).toArray(Part[]::new);
+    private final Stripe[] stripes =
+            IntStream.range(0, STRIPES).mapToObj(_ -> new Stripe()).toArray(Stripe[]::new);
 
     /// @param next the number generator, which tables can share to keep their numbers disjoint
     PairNumbers(AtomicInteger next) {
@@ -35,11 +35,11 @@ final class PairNumbers {
         }
 
         /// The pair's number, or 0.
-        int find(long key, long mixed) {
-            for (int at = start(mixed); ; at = at + 1 == keys.length ? 0 : at + 1) {
-                long found = (long) KEYS.getAcquire(keys, at);
+        int find(long key, long hash) {
+            for (int index = homeSlot(hash); ; index = index + 1 == keys.length ? 0 : index + 1) {
+                long found = (long) KEYS.getAcquire(keys, index);
                 if (found == key) {
-                    return numbers[at];
+                    return numbers[index];
                 }
                 if (found == 0) {
                     return 0;
@@ -47,31 +47,31 @@ final class PairNumbers {
             }
         }
 
-        private int start(long mixed) {
-            return (int) ((mixed & 0xFFFFFFFFL) * keys.length >>> Integer.SIZE);
+        private int homeSlot(long hash) {
+            return (int) ((hash & 0xFFFFFFFFL) * keys.length >>> Integer.SIZE);
         }
 
-        void put(long key, long mixed, int number) {
-            int at = start(mixed);
-            while (keys[at] != 0) {
-                at = at + 1 == keys.length ? 0 : at + 1;
+        void put(long key, long hash, int number) {
+            int index = homeSlot(hash);
+            while (keys[index] != 0) {
+                index = index + 1 == keys.length ? 0 : index + 1;
             }
-            numbers[at] = number;
-            KEYS.setRelease(keys, at, key);
+            numbers[index] = number;
+            KEYS.setRelease(keys, index, key);
         }
     }
 
-    private final class Part {
-        private volatile Slots slots = new Slots(SMALLEST);
+    private final class Stripe {
+        private volatile Slots slots = new Slots(INITIAL_CAPACITY);
         private int size;
 
-        int number(long key, long mixed) {
-            int known = slots.find(key, mixed);
-            return known != 0 ? known : add(key, mixed);
+        int number(long key, long hash) {
+            int known = slots.find(key, hash);
+            return known != 0 ? known : add(key, hash);
         }
 
-        private synchronized int add(long key, long mixed) {
-            int known = slots.find(key, mixed);
+        private synchronized int add(long key, long hash) {
+            int known = slots.find(key, hash);
             if (known != 0) {
                 return known;
             }
@@ -82,17 +82,18 @@ final class PairNumbers {
             if (number >= 0) {
                 throw new OutOfMemoryError("the exact state store has run out of 32-bit node ids");
             }
-            slots.put(key, mixed, number);
+            slots.put(key, hash, number);
             size++;
             return number;
         }
 
         private void grow() {
             var old = slots;
-            var larger = new Slots(old.keys.length + Math.max(SMALLEST, old.keys.length / 2));
-            for (int at = 0; at < old.keys.length; at++) {
-                if (old.keys[at] != 0) {
-                    larger.put(old.keys[at], mix(old.keys[at]), old.numbers[at]);
+            var larger =
+                    new Slots(old.keys.length + Math.max(INITIAL_CAPACITY, old.keys.length / 2));
+            for (int index = 0; index < old.keys.length; index++) {
+                if (old.keys[index] != 0) {
+                    larger.put(old.keys[index], mix(old.keys[index]), old.numbers[index]);
                 }
             }
             slots = larger;
@@ -106,19 +107,19 @@ final class PairNumbers {
     /// Returns the number of a pair. `second` must not be 0.
     int number(int first, int second) {
         long key = (long) first << Integer.SIZE | second & 0xFFFFFFFFL;
-        long mixed = mix(key);
-        return parts[(int) (mixed >>> Long.SIZE - 6)].number(key, mixed);
+        long hash = mix(key);
+        return stripes[(int) (hash >>> Long.SIZE - 6)].number(key, hash);
     }
 
     /// A bijective 64-bit mixing function.
     static long mix(long key) {
-        long mixed = (key ^ key >>> 32) * 0x9E3779B97F4A7C15L;
-        mixed = (mixed ^ mixed >>> 29) * 0xBF58476D1CE4E5B9L;
-        return mixed ^ mixed >>> 32;
+        long hash = (key ^ key >>> 32) * 0x9E3779B97F4A7C15L;
+        hash = (hash ^ hash >>> 29) * 0xBF58476D1CE4E5B9L;
+        return hash ^ hash >>> 32;
     }
 
     /// The memory that they take, in bytes.
     long bytes() {
-        return Stream.of(parts).mapToLong(Part::bytes).sum();
+        return Stream.of(stripes).mapToLong(Stripe::bytes).sum();
     }
 }

@@ -24,20 +24,20 @@ final class ReservedMemory implements AutoCloseable {
     /// The size and alignment of a huge page.
     static final long HUGE_PAGE = 1 << 21;
 
-    private static final long LEAST = 1L << 28;
-    private static final long MOST_TAKEN = 1L << 30;
+    private static final long MIN_RESERVATION = 1L << 28;
+    private static final long MAX_EAGER_ALLOCATION = 1L << 30;
     private static final int READ_AND_WRITE = 3;
     private static final int MADVISE_DONTNEED = 4;
     private static final int MADVISE_HUGEPAGE = 14;
 
     private final Arena arena = Arena.ofShared();
     private final MemorySegment memory;
-    private final @Nullable Calls calls;
+    private final @Nullable NativeFunctions calls;
 
     /// Method handles for the POSIX memory-mapping functions.
-    private record Calls(MethodHandle mmap, MethodHandle munmap, MethodHandle madvise) {
+    private record NativeFunctions(MethodHandle mmap, MethodHandle munmap, MethodHandle madvise) {
 
-        static @Nullable Calls found() {
+        static @Nullable NativeFunctions lookUp() {
             var linker = Linker.nativeLinker();
             var lookup = linker.defaultLookup();
             var mmap =
@@ -62,7 +62,7 @@ final class ReservedMemory implements AutoCloseable {
                             FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
             return mmap == null || munmap == null || madvise == null
                     ? null
-                    : new Calls(mmap, munmap, madvise);
+                    : new NativeFunctions(mmap, munmap, madvise);
         }
 
         private static @Nullable MethodHandle handle(
@@ -95,50 +95,53 @@ final class ReservedMemory implements AutoCloseable {
     /// @param bytes the requested size, which is reduced if address space is scarce
     ReservedMemory(long bytes) {
         var flags = Flags.ofThisSystem();
-        calls = flags == null ? null : Calls.found();
-        memory = flags == null || calls == null ? taken(bytes) : reserved(bytes, flags, calls);
+        calls = flags == null ? null : NativeFunctions.lookUp();
+        memory =
+                flags == null || calls == null
+                        ? allocateEagerly(bytes)
+                        : reserve(bytes, flags, calls);
     }
 
-    private MemorySegment taken(long bytes) {
-        return arena.allocate(Math.min(bytes, MOST_TAKEN), HUGE_PAGE);
+    private MemorySegment allocateEagerly(long bytes) {
+        return arena.allocate(Math.min(bytes, MAX_EAGER_ALLOCATION), HUGE_PAGE);
     }
 
-    private MemorySegment reserved(long bytes, Flags flags, Calls to) {
-        long all = bytes + HUGE_PAGE;
-        var from = map(all, flags, to);
+    private MemorySegment reserve(long bytes, Flags flags, NativeFunctions functions) {
+        long size = bytes + HUGE_PAGE;
+        var from = map(size, flags, functions);
         while (from.address() == -1) {
-            all = all / 2 + HUGE_PAGE;
-            from = map(all, flags, to);
+            size = size / 2 + HUGE_PAGE;
+            from = map(size, flags, functions);
         }
-        var whole = from.reinterpret(all, arena, it -> release(to, it));
-        long beyond = Math.floorMod(-whole.address(), HUGE_PAGE);
-        return whole.asSlice(beyond, all - HUGE_PAGE);
+        var mapping = from.reinterpret(size, arena, it -> release(functions, it));
+        long alignmentOffset = Math.floorMod(-mapping.address(), HUGE_PAGE);
+        return mapping.asSlice(alignmentOffset, size - HUGE_PAGE);
     }
 
-    private static MemorySegment map(long bytes, Flags flags, Calls to) {
-        if (bytes < LEAST) {
+    private static MemorySegment map(long bytes, Flags flags, NativeFunctions functions) {
+        if (bytes < MIN_RESERVATION) {
             throw new OutOfMemoryError(
                     "cannot reserve %,d bytes of virtual memory".formatted(bytes));
         }
         return call(() ->
                 (MemorySegment)
-                        to.mmap.invokeExact(
+                        functions.mmap.invokeExact(
                                 MemorySegment.NULL, bytes, READ_AND_WRITE, flags.number, -1, 0L));
     }
 
-    private static void release(Calls to, MemorySegment whole) {
-        int _ = call(() -> (int) to.munmap.invokeExact(whole, whole.byteSize()));
+    private static void release(NativeFunctions functions, MemorySegment mapping) {
+        int _ = call(() -> (int) functions.munmap.invokeExact(mapping, mapping.byteSize()));
     }
 
     /// A native call through a method handle, which may throw any `Throwable`.
     @FunctionalInterface
-    private interface Call<T> {
-        T make() throws Throwable;
+    private interface NativeCall<T> {
+        T invoke() throws Throwable;
     }
 
-    private static <T> T call(Call<T> code) {
+    private static <T> T call(NativeCall<T> code) {
         try {
-            return code.make();
+            return code.invoke();
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -153,7 +156,7 @@ final class ReservedMemory implements AutoCloseable {
     /// Requests huge pages for a range that contains only zeros.
     ///
     /// @param from a multiple of the huge page size
-    void makeHuge(long from, long bytes) {
+    void useHugePages(long from, long bytes) {
         if (calls != null && Flags.ofThisSystem() == Flags.LINUX) {
             var range = memory.asSlice(from, bytes);
             advise(calls, range, MADVISE_DONTNEED);
@@ -161,8 +164,8 @@ final class ReservedMemory implements AutoCloseable {
         }
     }
 
-    private static void advise(Calls to, MemorySegment range, int advice) {
-        int _ = call(() -> (int) to.madvise.invokeExact(range, range.byteSize(), advice));
+    private static void advise(NativeFunctions functions, MemorySegment range, int advice) {
+        int _ = call(() -> (int) functions.madvise.invokeExact(range, range.byteSize(), advice));
     }
 
     @Override

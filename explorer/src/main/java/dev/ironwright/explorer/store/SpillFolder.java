@@ -18,17 +18,17 @@ public final class SpillFolder {
     /// Returns the first disk-backed folder among `TMPDIR`, `java.io.tmpdir`, `/var/tmp` and
     /// `~/.cache`. Falls back to `java.io.tmpdir`.
     public static Path find() {
-        var usual = Path.of(System.getProperty("java.io.tmpdir"));
+        var defaultFolder = Path.of(System.getProperty("java.io.tmpdir"));
         return firstOnDisk(
                         Stream.of(
                                         Optional.ofNullable(System.getenv("TMPDIR")).map(Path::of),
-                                        Optional.of(usual),
+                                        Optional.of(defaultFolder),
                                         Optional.of(Path.of("/var/tmp")),
                                         Optional.of(
                                                 Path.of(System.getProperty("user.home"), ".cache")))
                                 .flatMap(Optional::stream)
                                 .toList())
-                .orElse(usual);
+                .orElse(defaultFolder);
     }
 
     static Optional<Path> firstOnDisk(List<Path> folders) {

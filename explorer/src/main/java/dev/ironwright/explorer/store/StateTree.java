@@ -44,7 +44,7 @@ public final class StateTree {
         return new View();
     }
 
-    private int combined(int node, int left, int right) {
+    private int parentNumber(int node, int left, int right) {
         int level = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(node);
         return right == 0 ? left : pairs[level].number(left, right);
     }
@@ -60,21 +60,21 @@ public final class StateTree {
 
         private final int leaves = 1 << depth;
         private final int[] nodes = new int[2 * leaves];
-        private final int[] touched = new int[2 * leaves];
-        private final int[] before = new int[2 * leaves];
-        private int touches;
+        private final int[] changedNodes = new int[2 * leaves];
+        private final int[] previousNumbers = new int[2 * leaves];
+        private int changeCount;
 
         private View() {}
 
         /// Loads a state.
         public void begin(int[] state, int slots) {
-            touches = 0;
+            changeCount = 0;
             Arrays.fill(nodes, leaves, nodes.length, 0);
             for (int slot = 0; slot < slots; slot++) {
                 nodes[leaf(slot)] = state[slot];
             }
             for (int node = leaves - 1; node > 1; node--) {
-                nodes[node] = combined(node, nodes[2 * node], nodes[2 * node + 1]);
+                nodes[node] = parentNumber(node, nodes[2 * node], nodes[2 * node + 1]);
             }
         }
 
@@ -88,28 +88,29 @@ public final class StateTree {
         }
 
         private void write(int node, int number) {
-            touched[touches] = node;
-            before[touches++] = nodes[node];
+            changedNodes[changeCount] = node;
+            previousNumbers[changeCount++] = nodes[node];
             nodes[node] = number;
         }
 
         /// Returns the key of the loaded state, including changes.
         public long word() {
             int done = 0;
-            while (done < touches) {
-                int parent = touched[done++] >>> 1;
-                if (parent > 1 && !isTouched(parent)) {
-                    write(parent, combined(parent, nodes[2 * parent], nodes[2 * parent + 1]));
+            while (done < changeCount) {
+                int parent = changedNodes[done++] >>> 1;
+                if (parent > 1 && !isChanged(parent)) {
+                    write(parent, parentNumber(parent, nodes[2 * parent], nodes[2 * parent + 1]));
                 }
             }
             return PairNumbers.mix((long) nodes[2] << Integer.SIZE | nodes[3] & 0xFFFFFFFFL);
         }
 
-        /// Nodes are updated bottom-up, so both children are final when their parent is
-        /// computed.
-        private boolean isTouched(int node) {
-            for (int i = touches - 1; i >= 0 && touched[i] <= 2 * node + 1; i--) {
-                if (touched[i] == node) {
+        /// Returns true if a node has already been recomputed for the current changes. Nodes
+        /// are updated bottom-up, so the search can stop at the first node that is deeper than
+        /// its children.
+        private boolean isChanged(int node) {
+            for (int i = changeCount - 1; i >= 0 && changedNodes[i] <= 2 * node + 1; i--) {
+                if (changedNodes[i] == node) {
                     return true;
                 }
             }
@@ -118,9 +119,9 @@ public final class StateTree {
 
         /// Undoes all changes.
         public void restore() {
-            while (touches > 0) {
-                touches--;
-                nodes[touched[touches]] = before[touches];
+            while (changeCount > 0) {
+                changeCount--;
+                nodes[changedNodes[changeCount]] = previousNumbers[changeCount];
             }
         }
     }

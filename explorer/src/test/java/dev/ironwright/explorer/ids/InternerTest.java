@@ -18,17 +18,17 @@ class InternerTest {
 
     private final Interner interner = new Interner("host0");
 
-    /// Equal by value, and careless about `hashCode`.
-    private static final class Careless {
+    /// A class with value equality whose hash codes often collide.
+    private static final class WeakHash {
         private int value;
 
-        Careless(int value) {
+        WeakHash(int value) {
             this.value = value;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Careless careless && careless.value == value;
+            return other instanceof WeakHash weak && weak.value == value;
         }
 
         @Override
@@ -47,7 +47,7 @@ class InternerTest {
     }
 
     @Test
-    void everyIdHasItsOwnWord() {
+    void distinctValuesGetDistinctHashWords() {
         var words = new HashSet<Long>();
         for (int i = 0; i < 10_000; i++) {
             assertEquals(i, interner.id((long) (i % 2 == 0 ? i : ~(i - 1))));
@@ -59,19 +59,19 @@ class InternerTest {
     }
 
     @Test
-    void carelessHashCodesDoNotMergeValues() {
+    void collidingHashCodesDoNotMergeValues() {
         var words = new HashSet<Long>();
         for (int i = 0; i < 1000; i++) {
-            int id = interner.id(new Careless(i));
+            int id = interner.id(new WeakHash(i));
             assertTrue(words.add(interner.word(id)));
             assertTrue(interner.unchanged(id));
         }
     }
 
     @Test
-    void aValueThatChangedIsNoticed() {
-        var one = new Careless(1);
-        var other = new Careless(2);
+    void mutationAfterInterningIsDetected() {
+        var one = new WeakHash(1);
+        var other = new WeakHash(2);
         interner.id(one);
         interner.id(other);
         other.value = 1000;
@@ -80,13 +80,13 @@ class InternerTest {
     }
 
     @Test
-    void aValueCountsDifferentlyInEachSlot() {
+    void sameValueHashesDifferentlyInEachSlot() {
         var other = new Interner("host1");
         assertNotEquals(interner.word(interner.id("x")), other.word(other.id("x")));
     }
 
     @Test
-    void whatCanChangeHasNoId() {
+    void mutableValueIsRejectedWithoutUsingAnId() {
         assertThrows(MistakeException.class, () -> interner.id(new int[0]));
         assertEquals(0, interner.size());
         assertEquals(0, interner.id("x"));

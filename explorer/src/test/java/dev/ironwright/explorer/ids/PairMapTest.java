@@ -2,6 +2,8 @@ package dev.ironwright.explorer.ids;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +22,7 @@ class PairMapTest {
     private record Pair(int a, int b) {}
 
     @Test
-    void anEmptyMapHasNothing() {
+    void emptyMapReturnsAbsent() {
         assertEquals(PairMap.ABSENT, map.get(0, 0));
         assertEquals(0, map.size());
     }
@@ -35,11 +37,11 @@ class PairMapTest {
                     200000,     700
                     200000, 2147483647
                     """)
-    void itAgreesWithAHashMap(int keys, int below) {
-        var dice = new SplittableRandom(keys + below);
+    void randomInsertionsAgreeWithHashMap(int keys, int limit) {
+        var random = new SplittableRandom(Seeds.of(keys + limit));
         var expected = new HashMap<Pair, Integer>();
         for (int i = 0; i < keys; i++) {
-            var pair = new Pair(dice.nextInt(below), dice.nextInt(below));
+            var pair = new Pair(random.nextInt(limit), random.nextInt(limit));
             assertEquals(expected.getOrDefault(pair, PairMap.ABSENT), map.get(pair.a(), pair.b()));
             if (expected.putIfAbsent(pair, i) == null) {
                 map.put(pair.a(), pair.b(), i);
@@ -50,7 +52,7 @@ class PairMapTest {
     }
 
     @Test
-    void theLargestIdsAreKeysAndValuesToo() {
+    void maxIntIsValidAsKeyAndValue() {
         int max = Integer.MAX_VALUE;
         map.put(max, max, max);
         map.put(0, max, 0);
@@ -59,16 +61,16 @@ class PairMapTest {
         assertEquals(PairMap.ABSENT, map.get(max, 0));
     }
 
-    /// A reader sees nothing or the value that was put, and everything that was announced.
+    /// A reader finds every entry that the writer has announced, and never a wrong value.
     @Test
-    void readersSeeWholeEntriesWhileOneWrites() throws Exception {
+    void concurrentReadersNeverSeePartialEntries() throws Exception {
         int keys = 300_000;
         var announced = new AtomicInteger();
         try (var threads = Executors.newFixedThreadPool(3)) {
             var readers = new ArrayList<Future<?>>();
             for (int seed = 0; seed < 3; seed++) {
-                var dice = new SplittableRandom(seed);
-                readers.add(threads.submit(() -> readUntil(announced, keys, dice)));
+                var random = new SplittableRandom(Seeds.of(seed));
+                readers.add(threads.submit(() -> readUntil(announced, keys, random)));
             }
             for (int i = 0; i < keys; i++) {
                 map.put(i % 1000, i / 1000, valueOf(i));
@@ -80,13 +82,13 @@ class PairMapTest {
         }
     }
 
-    private void readUntil(AtomicInteger announced, int keys, SplittableRandom dice) {
-        int sure = 0;
-        while (sure < keys) {
-            sure = announced.getAcquire();
-            int key = dice.nextInt(Math.min(keys, sure + 5));
+    private void readUntil(AtomicInteger announced, int keys, SplittableRandom random) {
+        int published = 0;
+        while (published < keys) {
+            published = announced.getAcquire();
+            int key = random.nextInt(Math.min(keys, published + 5));
             int found = map.get(key % 1000, key / 1000);
-            if (key < sure || found != PairMap.ABSENT) {
+            if (key < published || found != PairMap.ABSENT) {
                 assertEquals(valueOf(key), found);
             }
         }

@@ -12,6 +12,7 @@ import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.testing.Seeds;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -84,8 +85,8 @@ class PlainHashTest {
     }
 
     @Test
-    void agreesWithTheStableHash() {
-        var random = new Random(1);
+    void hashOfRandomValuesEqualsStableHash() {
+        var random = Seeds.random(1);
         var components = new PlainHash.Components();
         for (int i = 0; i < 3_000; i++) {
             var before = new Node(value(random, 3), value(random, 3));
@@ -116,13 +117,13 @@ class PlainHashTest {
 
     @ParameterizedTest
     @MethodSource("ambiguous")
-    void rejectsAValueThatItsHashDoesNotDetermine(Object value) {
+    void valueThatItsHashDoesNotIdentifyIsNotPlain(Object value) {
         assertFalse(hash.isPlain(value));
         assertFalse(hash.isPlain(new Node(List.of(value), null)));
     }
 
     @Test
-    void acceptsASetInNaturalOrder() {
+    void naturallySortedSetHashesLikeUnorderedSet() {
         assertEquals(hash.of(Set.of(1, 2)), hash.of(ImmutableSortedSet.of(2, 1)));
     }
 }

@@ -80,18 +80,18 @@ class StableHashTest {
     }
 
     @Test
-    void orderCountsInListsOnly() {
+    void elementOrderAffectsHashOfListsButNotSetsOrMaps() {
         assertNotEquals(StableHash.of(List.of(1, 2)), StableHash.of(List.of(2, 1)));
         assertEquals(
                 StableHash.of(Collections.unmodifiableSet(new HashSet<>(List.of("x", "y")))),
                 StableHash.of(ImmutableSet.of("y", "x")));
-        var oneWay = new LinkedHashMap<>(Map.of("a", 1));
-        oneWay.put("b", 2);
-        var otherWay = new TreeMap<String, Integer>(Collections.reverseOrder());
-        otherWay.putAll(oneWay);
+        var inserted = new LinkedHashMap<>(Map.of("a", 1));
+        inserted.put("b", 2);
+        var reversed = new TreeMap<String, Integer>(Collections.reverseOrder());
+        reversed.putAll(inserted);
         assertEquals(
-                StableHash.of(Collections.unmodifiableMap(oneWay)),
-                StableHash.of(Collections.unmodifiableMap(otherWay)));
+                StableHash.of(Collections.unmodifiableMap(inserted)),
+                StableHash.of(Collections.unmodifiableMap(reversed)));
     }
 
     @Test
@@ -108,7 +108,7 @@ class StableHashTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 7, 1L << 31, 1L << 32, Long.MAX_VALUE, -123456789012L})
-    void everyLongHasItsOwnHash(long number) {
+    void longsThatDifferInHighBitsHaveDifferentHashes(long number) {
         assertNotEquals(StableHash.of(number), StableHash.of(~number));
         assertNotEquals(StableHash.of(number), StableHash.of(number + (1L << 32)));
         assertNotEquals(
@@ -193,21 +193,21 @@ class StableHashTest {
 
     @ParameterizedTest
     @FieldSource("MUTABLE")
-    void whatCanChangeIsRefused(Object value) {
-        assertEquals(Mistake.Kind.MUTABLE_STATE, refusalOf(value).kind());
-        var within = refusalOf(List.of(Optional.of(value)));
+    void mutableCollectionsAndArraysAreRejected(Object value) {
+        assertEquals(Mistake.Kind.MUTABLE_STATE, errorOf(value).kind());
+        var within = errorOf(List.of(Optional.of(value)));
         assertEquals(Mistake.Kind.MUTABLE_STATE, within.kind());
         assertEquals(value.getClass().getName(), within.site().type());
     }
 
     @Test
-    void whatIsEqualToItselfOnlyIsRefused() {
-        assertEquals(Mistake.Kind.IDENTITY_EQUALS, refusalOf(new Object()).kind());
-        assertEquals(Mistake.Kind.IDENTITY_EQUALS, refusalOf(new CountDownLatch(1)).kind());
-        assertEquals(Mistake.Kind.IDENTITY_EQUALS, refusalOf(List.of(new Thread())).kind());
+    void objectsWithIdentityEqualityAreRejected() {
+        assertEquals(Mistake.Kind.IDENTITY_EQUALS, errorOf(new Object()).kind());
+        assertEquals(Mistake.Kind.IDENTITY_EQUALS, errorOf(new CountDownLatch(1)).kind());
+        assertEquals(Mistake.Kind.IDENTITY_EQUALS, errorOf(List.of(new Thread())).kind());
     }
 
-    private static Mistake refusalOf(Object value) {
+    private static Mistake errorOf(Object value) {
         return assertThrows(MistakeException.class, () -> StableHash.of(value)).mistake();
     }
 }

@@ -3,11 +3,12 @@ package dev.ironwright.explorer.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 
 class TupleMapTest {
@@ -20,7 +21,7 @@ class TupleMapTest {
 
     @Test
     void agreesWithAHashMapWhileKeysGrow() {
-        var random = new Random(1);
+        var random = Seeds.random(1);
         var map = new TupleMap(1 << 20);
         var expected = new HashMap<List<Integer>, Integer>();
         for (int i = 0; i < 20_000; i++) {
@@ -35,7 +36,7 @@ class TupleMapTest {
     }
 
     @Test
-    void ignoresTrailingZeros() {
+    void trailingZerosInKeyAreIgnored() {
         var map = new TupleMap(256);
         assertTrue(map.put(key(List.of(0, 4)), 7));
         assertEquals(7, map.get(key(List.of(0, 4, 0, 0))));
@@ -43,7 +44,7 @@ class TupleMapTest {
     }
 
     @Test
-    void forgetsEntriesAtItsLimit() {
+    void oldEntriesAreEvictedAtSizeLimit() {
         var map = new TupleMap(256);
         for (int i = 0; i < 1_000; i++) {
             assertTrue(map.put(key(List.of(i, i)), i));

@@ -35,7 +35,7 @@ class ChunkLogTest {
         return chunk;
     }
 
-    private static void assertWhole(Chunk chunk) {
+    private static void assertStatesIntact(Chunk chunk) {
         var state = new int[3];
         for (int i = 0; i < chunk.size(); i++) {
             chunk.get(i, state, 3);
@@ -46,38 +46,38 @@ class ChunkLogTest {
         }
     }
 
-    private static void assertReached(ChunkLog log, int number, int size) {
+    private static void assertPredecessors(ChunkLog log, int number, int size) {
         for (int i = 0; i < size; i++) {
             long state = (long) number * Chunk.CAPACITY + i;
             assertEquals(Predecessor.of(3 * state, i), log.predecessor(state));
         }
     }
 
-    /// Nothing, a few chunks, or all of them fit into memory.
+    /// The budgets hold no chunk, a few chunks, or all of them.
     @ParameterizedTest
     @ValueSource(longs = {0, 10_000, 200_000, 1 << 30})
-    void whatIsSealedIsTakenOnceAndItsWaysAreReadFromThenOn(long room) {
-        try (var log = ChunkLog.temporary(room)) {
+    void statesAndPredecessorsAreReadBackUnderAnyMemoryBudget(long memoryBudget) {
+        try (var log = ChunkLog.temporary(memoryBudget)) {
             var sizes = new int[CHUNKS];
             for (int i = 0; i < CHUNKS; i++) {
                 var chunk = fill(log);
                 sizes[chunk.number()] = chunk.size();
                 log.seal(chunk);
-                assertReached(log, i, 1);
-                assertTrue(log.memoryBytes() <= room + 20 * 64, "the room is kept to");
+                assertPredecessors(log, i, 1);
+                assertTrue(log.memoryBytes() <= memoryBudget + 20 * 64, "the room is kept to");
             }
             for (int i = 0; i < CHUNKS; i++) {
                 var taken = Objects.requireNonNull(log.take(i));
                 assertEquals(sizes[i], taken.size());
-                assertWhole(taken);
-                assertReached(log, i, sizes[i]);
+                assertStatesIntact(taken);
+                assertPredecessors(log, i, sizes[i]);
             }
-            assertEquals(room >= 1 << 30, log.diskBytes() == 0);
+            assertEquals(memoryBudget >= 1 << 30, log.diskBytes() == 0);
         }
     }
 
     @Test
-    void aChunkToWhichNothingWasAddedIsNone() {
+    void takeReturnsNullForEmptyChunk() {
         try (var log = ChunkLog.temporary(1 << 20)) {
             log.seal(log.begin(new PackedLayout(new int[0])));
             assertNull(log.take(0));
@@ -87,27 +87,27 @@ class ChunkLogTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1 << 20})
-    void everyWriterKeepsItsOwn(long room) throws Exception {
-        try (var log = ChunkLog.temporary(room);
+    void concurrentWritersReadBackTheirOwnChunks(long memoryBudget) throws Exception {
+        try (var log = ChunkLog.temporary(memoryBudget);
                 var threads = Executors.newFixedThreadPool(4)) {
-            var writing = new ArrayList<Future<Integer>>();
+            var writers = new ArrayList<Future<Integer>>();
             for (int i = 0; i < 4 * 20; i++) {
-                writing.add(
+                writers.add(
                         threads.submit(() -> {
                             var chunk = fill(log);
                             log.seal(chunk);
-                            assertWhole(Objects.requireNonNull(log.take(chunk.number())));
+                            assertStatesIntact(Objects.requireNonNull(log.take(chunk.number())));
                             return chunk.size();
                         }));
             }
             int states = 0;
-            for (var each : writing) {
+            for (var each : writers) {
                 states += each.get();
             }
             int found = 0;
             for (int i = 0; i < log.chunks(); i++) {
                 int size = i % 3 == 0 ? Chunk.CAPACITY : 1 + i;
-                assertReached(log, i, size);
+                assertPredecessors(log, i, size);
                 found += size;
             }
             assertEquals(states, found);
@@ -115,7 +115,7 @@ class ChunkLogTest {
     }
 
     @Test
-    void aLastingLogIsReadAgainUpToWhereItEnded(@TempDir Path folder) throws IOException {
+    void reopenedLogIsTruncatedToSavedLengthAndReadBack(@TempDir Path folder) throws IOException {
         var file = folder.resolve("states");
         long end;
         try (var log = ChunkLog.persistent(file, 0, 0, 0)) {
@@ -131,25 +131,25 @@ class ChunkLogTest {
             var read = new ArrayList<Integer>();
             log.readAll(
                     chunk -> {
-                        assertWhole(chunk);
+                        assertStatesIntact(chunk);
                         read.add(chunk.number());
                     },
                     _ -> {});
             assertEquals(5, read.size());
-            assertReached(log, 3, Chunk.CAPACITY);
-            assertWhole(Objects.requireNonNull(log.take(4)));
+            assertPredecessors(log, 3, Chunk.CAPACITY);
+            assertStatesIntact(Objects.requireNonNull(log.take(4)));
             assertEquals(5, log.begin(new PackedLayout(new int[0])).number());
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 4, 9, 17, 21, 30, 1000, 8000})
-    void aChangedByteIsNeverReadAsAWay(int place, @TempDir Path folder) throws IOException {
+    void corruptedByteCausesDamageException(int offset, @TempDir Path folder) throws IOException {
         var file = folder.resolve("states");
         try (var log = ChunkLog.persistent(file, 0, 0, 0)) {
             log.seal(fill(log));
             var bytes = Files.readAllBytes(file);
-            bytes[place] ^= 4;
+            bytes[offset] ^= 4;
             Files.write(file, bytes);
             assertThrows(DamageException.class, () -> log.predecessor(0));
             assertThrows(DamageException.class, () -> log.take(0));
@@ -157,7 +157,7 @@ class ChunkLogTest {
     }
 
     @Test
-    void aFileThatIsTooShortIsRefused(@TempDir Path folder) throws IOException {
+    void truncatedFileIsRejectedOnOpen(@TempDir Path folder) throws IOException {
         var file = folder.resolve("states");
         Files.write(file, new byte[7]);
         var thrown =
@@ -167,7 +167,7 @@ class ChunkLogTest {
     }
 
     @Test
-    void waysTellInitialStatesFromOthers() {
+    void predecessorLinkDistinguishesInitialStates() {
         assertTrue(Predecessor.isInitial(Predecessor.initial(5)));
         assertEquals(5, Predecessor.ordinal(Predecessor.initial(5)));
         long far = Predecessor.of((1L << 39) + 3, (1 << 24) - 1);

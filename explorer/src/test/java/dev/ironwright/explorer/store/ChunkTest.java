@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.SplittableRandom;
@@ -12,12 +14,12 @@ import java.util.SplittableRandom;
 class ChunkTest {
 
     private static int[] state(long fingerprint) {
-        var dice = new SplittableRandom(fingerprint);
-        return new int[] {dice.nextInt(1 << 20), 0, dice.nextInt(1 << 30), dice.nextInt(8)};
+        var random = new SplittableRandom(Seeds.of(fingerprint));
+        return new int[] {random.nextInt(1 << 20), 0, random.nextInt(1 << 30), random.nextInt(8)};
     }
 
     @Test
-    void aFullChunkGivesBackEveryStateBehindItsFingerprint() {
+    void fullChunkReturnsEveryStateAndFingerprint() {
         var chunk = new Chunk(3, new PackedLayout(new int[] {20, 0, 30, 3}, 10));
         for (int i = 0; i < Chunk.CAPACITY; i++) {
             assertEquals(i, chunk.size());
@@ -36,7 +38,7 @@ class ChunkTest {
     }
 
     @Test
-    void aStateThatDoesNotFitLeavesTheChunkAsItWas() {
+    void stateTooWideForLayoutLeavesChunkUnchanged() {
         var chunk = new Chunk(0, new PackedLayout(new int[] {2, 2}, 4));
         assertTrue(chunk.add(1, 0, new int[] {3, 3}, 2));
         assertFalse(chunk.add(2, 0, new int[] {4, 0}, 2));

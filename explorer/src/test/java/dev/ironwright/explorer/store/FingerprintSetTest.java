@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +23,11 @@ class FingerprintSetTest {
     private final FingerprintSet set = new FingerprintSet();
 
     @Test
-    void itAgreesWithAHashSet() {
-        var dice = new SplittableRandom(1);
+    void randomInsertionsAgreeWithHashSet() {
+        var random = new SplittableRandom(Seeds.of(1));
         var expected = new HashSet<Long>();
         for (int i = 0; i < 200_000; i++) {
-            long fingerprint = i % 3 == 0 ? dice.nextLong(100_000) << 20 : dice.nextLong();
+            long fingerprint = i % 3 == 0 ? random.nextLong(100_000) << 20 : random.nextLong();
             assertEquals(expected.add(fingerprint), set.add(fingerprint));
         }
         assertEquals(expected.size(), set.size());
@@ -33,14 +35,14 @@ class FingerprintSetTest {
     }
 
     @Test
-    void zeroIsAFingerprintToo() {
+    void zeroFingerprintIsStoredOnce() {
         assertTrue(set.add(0));
         assertFalse(set.add(0));
         assertEquals(1, set.size());
     }
 
     @Test
-    void fingerprintsThatBelongToOnePlaceAreKeptApart() {
+    void fingerprintsWithEqualLowBitsStayDistinct() {
         for (long i = 0; i < 5000; i++) {
             assertTrue(set.add(i << 48 | 7));
         }
@@ -55,39 +57,39 @@ class FingerprintSetTest {
     void eachFingerprintIsNewToExactlyOneThread(int threads) throws Exception {
         int fingerprints = 1_280_000 / threads;
         var start = new CyclicBarrier(threads);
-        long fresh = 0;
+        long added = 0;
         try (var pool = Executors.newFixedThreadPool(threads)) {
-            var adding = new ArrayList<Future<Integer>>();
+            var results = new ArrayList<Future<Integer>>();
             for (int i = 0; i < threads; i++) {
-                adding.add(
+                results.add(
                         pool.submit(() -> {
                             start.await();
                             return addAll(fingerprints);
                         }));
             }
-            for (var each : adding) {
-                fresh += each.get();
+            for (var each : results) {
+                added += each.get();
             }
         }
-        assertEquals(fingerprints, fresh);
+        assertEquals(fingerprints, added);
         assertEquals(fingerprints, set.size());
     }
 
     private int addAll(int fingerprints) {
-        var dice = new SplittableRandom(5);
-        int fresh = 0;
+        var random = new SplittableRandom(Seeds.of(5));
+        int added = 0;
         for (int i = 0; i < fingerprints; i++) {
-            fresh += set.add(dice.nextLong()) ? 1 : 0;
+            added += set.add(random.nextLong()) ? 1 : 0;
         }
-        return fresh;
+        return added;
     }
 
     @Test
-    void itListsWhatItHolds() {
-        var dice = new SplittableRandom(3);
+    void forEachVisitsEveryAddedFingerprint() {
+        var random = new SplittableRandom(Seeds.of(3));
         var expected = new HashSet<Long>();
         for (int i = 0; i < 100_000; i++) {
-            long fingerprint = dice.nextLong();
+            long fingerprint = random.nextLong();
             expected.add(fingerprint);
             assertTrue(set.add(fingerprint));
         }
@@ -97,7 +99,7 @@ class FingerprintSetTest {
     }
 
     @AfterEach
-    void giveBack() {
+    void closeSet() {
         set.close();
     }
 }

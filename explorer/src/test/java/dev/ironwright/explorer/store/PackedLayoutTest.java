@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,46 +20,46 @@ class PackedLayoutTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whatIsPackedIsUnpackedAsItWas(long seed) {
-        var dice = new SplittableRandom(seed);
+    void randomStatesSurvivePackAndUnpack(long seed) {
+        var random = new SplittableRandom(Seeds.of(seed));
         for (int round = 0; round < 300; round++) {
-            var bits = new int[dice.nextInt(1, WIDTH)];
-            Arrays.setAll(bits, _ -> dice.nextInt(4) == 0 ? 0 : dice.nextInt(32));
-            int hosts = dice.nextInt(65);
-            long asleep = hosts == 0 ? 0 : dice.nextLong() >>> 64 - hosts;
+            var bits = new int[random.nextInt(1, WIDTH)];
+            Arrays.setAll(bits, _ -> random.nextInt(4) == 0 ? 0 : random.nextInt(32));
+            int hosts = random.nextInt(65);
+            long sleepSet = hosts == 0 ? 0 : random.nextLong() >>> 64 - hosts;
             var layout = new PackedLayout(bits, hosts);
             var packed = new long[layout.words() + 2];
             Arrays.fill(packed, -1);
             var state = new int[WIDTH];
-            Arrays.setAll(state, slot -> slot < bits.length ? below(dice, bits[slot]) : 0);
-            assertTrue(layout.pack(state, bits.length, asleep, packed, 1));
+            Arrays.setAll(state, slot -> slot < bits.length ? randomBits(random, bits[slot]) : 0);
+            assertTrue(layout.pack(state, bits.length, sleepSet, packed, 1));
             assertEquals(-1, packed[0]);
             assertEquals(-1, packed[layout.words() + 1]);
             var unpacked = new int[WIDTH];
             Arrays.fill(unpacked, 77);
             layout.unpack(packed, 1, unpacked, WIDTH);
             assertArrayEquals(state, unpacked);
-            assertEquals(asleep, layout.asleep(packed, 1));
+            assertEquals(sleepSet, layout.asleep(packed, 1));
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whatDoesNotFitIsRefusedUntilTheLayoutIsWidened(long seed) {
-        var dice = new SplittableRandom(seed);
+    void oversizedStateFitsAfterLayoutIsWidened(long seed) {
+        var random = new SplittableRandom(Seeds.of(seed));
         var layout = new PackedLayout(new int[0]);
-        int most = 1;
+        int slotsInUse = 1;
         for (int round = 0; round < 300; round++) {
-            most = Math.min(WIDTH, most + dice.nextInt(2));
+            slotsInUse = Math.min(WIDTH, slotsInUse + random.nextInt(2));
             var state = new int[WIDTH];
-            for (int slot = 0; slot < most; slot++) {
-                state[slot] = below(dice, dice.nextInt(1 + Math.min(31, round / 8)));
+            for (int slot = 0; slot < slotsInUse; slot++) {
+                state[slot] = randomBits(random, random.nextInt(1 + Math.min(31, round / 8)));
             }
-            if (!fits(layout, state, most)) {
-                layout = layout.widenedFor(state, most, 0);
+            if (!fits(layout, state, slotsInUse)) {
+                layout = layout.widenedFor(state, slotsInUse, 0);
             }
-            assertTrue(fits(layout, state, most));
-            assertArrayEquals(state, roundTrip(layout, state, most));
+            assertTrue(fits(layout, state, slotsInUse));
+            assertArrayEquals(state, roundTrip(layout, state, slotsInUse));
         }
     }
 
@@ -73,14 +75,15 @@ class PackedLayoutTest {
         return unpacked;
     }
 
-    /// A number of up to this many bits, often the largest.
-    private static int below(SplittableRandom dice, int bits) {
+    /// Returns a random number that fits in `bits` bits. One in three is the largest such
+    /// number.
+    private static int randomBits(SplittableRandom random, int bits) {
         int largest = (int) ((1L << bits) - 1);
-        return dice.nextInt(3) == 0 ? largest : dice.nextInt() & largest;
+        return random.nextInt(3) == 0 ? largest : random.nextInt() & largest;
     }
 
     @Test
-    void aValueOfOneBitTooManyDoesNotFit() {
+    void valueOneBitWiderThanSlotDoesNotFit() {
         for (int bits = 0; bits < 31; bits++) {
             var layout = new PackedLayout(new int[] {3, bits, 31});
             assertTrue(fits(layout, new int[] {7, (1 << bits) - 1, 1}, 3));
@@ -89,7 +92,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void aSlotBeyondTheLayoutFitsWhileItIsEmpty() {
+    void slotBeyondLayoutFitsOnlyIfZero() {
         var layout = new PackedLayout(new int[] {4});
         assertTrue(fits(layout, new int[] {15, 0, 0}, 3));
         assertFalse(fits(layout, new int[] {15, 0, 1}, 3));
@@ -97,7 +100,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void oneLayoutOrAnotherHoldsWhatEitherHolds() {
+    void unionOfLayoutsUsesWiderWidthOfEachSlot() {
         var both = new PackedLayout(new int[] {5, 0, 2}).or(new PackedLayout(new int[] {1, 9}));
         assertTrue(fits(both, new int[] {31, 511, 3}, 3));
         assertFalse(fits(both, new int[] {32, 511, 3}, 3));
@@ -106,7 +109,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void hostsThatSleepTakeTheBitsTheyNeed() {
+    void sleepSetFieldWidensToRequiredBits() {
         var none = new PackedLayout(new int[] {31, 31});
         assertFalse(none.pack(new int[2], 2, 4, new long[2], 0));
         var three = none.widenedFor(new int[2], 2, 4);
@@ -118,7 +121,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void noIdCrossesTheBorderOfAWord() {
+    void noFieldCrossesWordBoundary() {
         assertEquals(1, new PackedLayout(new int[0]).words());
         assertEquals(1, new PackedLayout(new int[] {31, 31, 2}).words());
         assertEquals(2, new PackedLayout(new int[] {31, 31, 3}).words());

@@ -18,7 +18,7 @@ class SpillFolderTest {
     private static final Path MEMORY = Path.of("/dev/shm");
 
     @Test
-    void aFolderOnADiskIsTakenBeforeOneInMemory(@TempDir Path folder) {
+    void diskFolderIsPreferredToRamBackedFolder(@TempDir Path folder) {
         assumeTrue(Files.isDirectory(MEMORY), "only Linux has it");
         assumeFalse(SpillFolder.isMemory(folder), "there is no other folder");
         var missing = folder.resolve("missing");

@@ -80,9 +80,9 @@ public record History(List<Client> clients) {
     /// While an operation is pending, an equal call is a retry and changes nothing. A different
     /// call first [abandons][#abandoned] the pending operation.
     public History invoked(int client, Object call) {
-        var at = client(client);
-        if (at.pending.isPresent()) {
-            return at.pending.get().call.equals(call)
+        var current = client(client);
+        if (current.pending.isPresent()) {
+            return current.pending.get().call.equals(call)
                     ? this
                     : abandoned(client).invoked(client, call);
         }
@@ -92,21 +92,22 @@ public record History(List<Client> clients) {
                         .toList();
         return with(
                 client,
-                new Client(at.done, Optional.of(new Operation(call, Optional.empty(), before))));
+                new Client(
+                        current.done, Optional.of(new Operation(call, Optional.empty(), before))));
     }
 
     /// Returns the history after the client's pending operation, if any, returns `result`.
     public History returned(int client, Object result) {
-        var at = client(client);
-        if (at.pending.isEmpty()) {
+        var current = client(client);
+        if (current.pending.isEmpty()) {
             return this;
         }
-        var pending = at.pending.get();
+        var pending = current.pending.get();
         var done = new Operation(pending.call, Optional.of(result), pending.before);
         return with(
                 client,
                 new Client(
-                        ImmutableList.<Operation>builder().addAll(at.done).add(done).build(),
+                        ImmutableList.<Operation>builder().addAll(current.done).add(done).build(),
                         Optional.empty()));
     }
 
@@ -121,15 +122,18 @@ public record History(List<Client> clients) {
     /// history.
     public Optional<Event> last() {
         for (int client = 0; client < clients.size(); client++) {
-            var at = clients.get(client);
-            if (at.pending.isPresent() && isLatest(client, at.pending.get())) {
-                return Optional.of(new Event.Invoked(client, at.pending.get().call));
+            var current = clients.get(client);
+            if (current.pending.isPresent()
+                    && isInvokedAfterAllReturns(client, current.pending.get())) {
+                return Optional.of(new Event.Invoked(client, current.pending.get().call));
             }
         }
         for (int client = 0; client < clients.size(); client++) {
-            var at = clients.get(client);
-            if (at.pending.isEmpty() && !at.done.isEmpty() && nobodyFollows(client)) {
-                var last = at.done.getLast();
+            var current = clients.get(client);
+            if (current.pending.isEmpty()
+                    && !current.done.isEmpty()
+                    && hasNoLaterInvocation(client)) {
+                var last = current.done.getLast();
                 return Optional.of(
                         new Event.Returned(client, last.call, last.result.orElseThrow()));
             }
@@ -137,14 +141,15 @@ public record History(List<Client> clients) {
         return Optional.empty();
     }
 
-    private boolean isLatest(int client, Operation pending) {
+    private boolean isInvokedAfterAllReturns(int client, Operation pending) {
         return IntStream.range(0, clients.size())
                 .filter(other -> other != client)
                 .allMatch(other -> pending.before.get(other) == clients.get(other).done.size());
     }
 
-    /// True when no other operation began after the last of this client had returned.
-    private boolean nobodyFollows(int client) {
+    /// Returns true if no other client invoked an operation after this client's last operation
+    /// returned.
+    private boolean hasNoLaterInvocation(int client) {
         int done = clients.get(client).done.size();
         return IntStream.range(0, clients.size())
                 .filter(other -> other != client)
@@ -160,9 +165,10 @@ public record History(List<Client> clients) {
                     with(client, new Client(clients.get(client).done, Optional.empty()));
             case Event.Returned(int client, var call, var _) -> {
                 var done = clients.get(client).done;
-                var again = new Operation(call, Optional.empty(), done.getLast().before);
+                var reopened = new Operation(call, Optional.empty(), done.getLast().before);
                 yield with(
-                        client, new Client(done.subList(0, done.size() - 1), Optional.of(again)));
+                        client,
+                        new Client(done.subList(0, done.size() - 1), Optional.of(reopened)));
             }
         };
     }

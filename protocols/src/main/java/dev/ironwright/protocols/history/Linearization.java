@@ -23,9 +23,9 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
     /// A node of the linearization search.
     ///
     /// @param state the state of the sequential specification
-    /// @param times the execution count of each operation, by client and index
-    /// @param answered the number of operations of each client whose result has been matched
-    private record Place(Object state, List<List<Integer>> times, List<Integer> answered) {}
+    /// @param executionCounts the execution count of each operation, by client and index
+    /// @param matched the number of operations of each client whose result has been matched
+    private record Node(Object state, List<List<Integer>> executionCounts, List<Integer> matched) {}
 
     /// Returns a linearization of the history, if one exists.
     public Optional<List<Execution>> order(History history) {
@@ -41,8 +41,8 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
         return tried;
     }
 
-    private Place start(History history) {
-        return new Place(
+    private Node start(History history) {
+        return new Node(
                 specification.initial(),
                 history.clients().stream()
                         .map(client -> Collections.nCopies(client.all().size(), 0))
@@ -69,22 +69,22 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
     private final class Search {
 
         private final History history;
-        private final Set<Place> tried = new HashSet<>();
+        private final Set<Node> tried = new HashSet<>();
 
         Search(History history) {
             this.history = history;
         }
 
-        Optional<List<Execution>> from(Place place, ImmutableList<Execution> sofar) {
-            if (isComplete(place)) {
-                return Optional.of(sofar);
+        Optional<List<Execution>> from(Node node, ImmutableList<Execution> prefix) {
+            if (isComplete(node)) {
+                return Optional.of(prefix);
             }
-            if (!tried.add(place)) {
+            if (!tried.add(node)) {
                 return Optional.empty();
             }
-            for (var next : possible(place)) {
-                var longer = ImmutableList.<Execution>builder().addAll(sofar).add(next).build();
-                var found = from(after(place, next), longer);
+            for (var next : enabledExecutions(node)) {
+                var longer = ImmutableList.<Execution>builder().addAll(prefix).add(next).build();
+                var found = from(after(node, next), longer);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -93,71 +93,71 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
         }
 
         /// Adds whatever executions of the pending operation of a client give.
-        void collect(Place place, int client, Set<Object> results) {
-            if (!tried.add(place)) {
+        void collect(Node node, int client, Set<Object> results) {
+            if (!tried.add(node)) {
                 return;
             }
             int pending = history.clients().get(client).done().size();
-            for (var next : possible(place)) {
+            for (var next : enabledExecutions(node)) {
                 if (next.client == client && next.index == pending) {
                     results.add(next.result);
                 }
-                collect(after(place, next), client, results);
+                collect(after(node, next), client, results);
             }
         }
 
-        private boolean isComplete(Place place) {
-            for (int client = 0; client < place.answered.size(); client++) {
-                if (place.answered.get(client) < history.clients().get(client).done().size()) {
+        private boolean isComplete(Node node) {
+            for (int client = 0; client < node.matched.size(); client++) {
+                if (node.matched.get(client) < history.clients().get(client).done().size()) {
                     return false;
                 }
             }
             return true;
         }
 
-        private List<Execution> possible(Place place) {
-            var possible = new ArrayList<Execution>();
+        private List<Execution> enabledExecutions(Node node) {
+            var enabled = new ArrayList<Execution>();
             for (int client = 0; client < history.clients().size(); client++) {
                 var operations = history.clients().get(client).all();
-                int last = Math.min(place.answered.get(client), operations.size() - 1);
+                int last = Math.min(node.matched.get(client), operations.size() - 1);
                 for (int index = 0; index <= last; index++) {
                     var operation = operations.get(index);
-                    boolean free = place.times.get(client).get(index) < executions;
-                    if (free && allAnswered(operation.before(), place.answered)) {
-                        var answer = execute(place.state, operation.call());
-                        possible.add(
+                    boolean mayExecute = node.executionCounts.get(client).get(index) < executions;
+                    if (mayExecute && allMatched(operation.before(), node.matched)) {
+                        var answer = execute(node.state, operation.call());
+                        enabled.add(
                                 new Execution(client, index, operation.call(), answer.result()));
                     }
                 }
             }
-            return possible;
+            return enabled;
         }
 
-        private static boolean allAnswered(List<Integer> before, List<Integer> answered) {
+        private static boolean allMatched(List<Integer> before, List<Integer> matched) {
             for (int client = 0; client < before.size(); client++) {
-                if (answered.get(client) < before.get(client)) {
+                if (matched.get(client) < before.get(client)) {
                     return false;
                 }
             }
             return true;
         }
 
-        private Place after(Place place, Execution next) {
+        private Node after(Node node, Execution next) {
             var operation = history.clients().get(next.client).all().get(next.index);
-            var mine = new ArrayList<>(place.times.get(next.client));
-            mine.set(next.index, mine.get(next.index) + 1);
-            var times = new ArrayList<>(place.times);
-            times.set(next.client, List.copyOf(mine));
-            var answered = new ArrayList<>(place.answered);
-            boolean answers = operation.result().equals(Optional.of(next.result));
-            if (answers && next.index == answered.get(next.client)) {
+            var clientCounts = new ArrayList<>(node.executionCounts.get(next.client));
+            clientCounts.set(next.index, clientCounts.get(next.index) + 1);
+            var executionCounts = new ArrayList<>(node.executionCounts);
+            executionCounts.set(next.client, List.copyOf(clientCounts));
+            var matched = new ArrayList<>(node.matched);
+            boolean matchesResult = operation.result().equals(Optional.of(next.result));
+            if (matchesResult && next.index == matched.get(next.client)) {
                 var client = history.clients().get(next.client);
-                answered.set(next.client, skipAbandoned(client, next.index + 1));
+                matched.set(next.client, skipAbandoned(client, next.index + 1));
             }
-            return new Place(
-                    execute(place.state, next.call).state(),
-                    List.copyOf(times),
-                    List.copyOf(answered));
+            return new Node(
+                    execute(node.state, next.call).state(),
+                    List.copyOf(executionCounts),
+                    List.copyOf(matched));
         }
     }
 }

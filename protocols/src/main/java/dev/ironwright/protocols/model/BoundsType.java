@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// @param bounds the components in declaration order, with the parameters flattened
 public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
-    /// What stands between two commas; `\,` is a comma of its own, and `\\` a backslash.
+    /// Matches one element of a list, in which `\,` is a comma and `\\` is a backslash.
     private static final Pattern ELEMENT = Pattern.compile("(?:[^,\\\\]++|\\\\[\\\\,]?)+");
 
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\\\\,])");
@@ -77,39 +77,40 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                             .results()
                             .map(part -> part.group().strip())
                             .filter(part -> !part.isEmpty())
-                            .map(part -> element(ESCAPED.matcher(part).replaceAll("$1")))
+                            .map(part -> parseElement(ESCAPED.matcher(part).replaceAll("$1")))
                             .toList()
-                    : element(text.strip());
+                    : parseElement(text.strip());
         }
 
         @SuppressWarnings({"unchecked", "rawtypes"})
-        private Object element(String text) {
+        private Object parseElement(String text) {
             if (element == boolean.class || element == Boolean.class) {
                 if (!text.equals("true") && !text.equals("false")) {
-                    throw unreadable(text, "true or false");
+                    throw invalidValue(text, "true or false");
                 }
                 return Boolean.valueOf(text);
             }
             if (element.isEnum()) {
-                return constant((Class<? extends Enum>) element, text);
+                return parseConstant((Class<? extends Enum>) element, text);
             }
-            return element == String.class ? text : number(text);
+            return element == String.class ? text : parseNumber(text);
         }
 
-        private <E extends Enum<E>> Object constant(Class<E> type, String text) {
+        private <E extends Enum<E>> Object parseConstant(Class<E> type, String text) {
             return Arrays.stream(type.getEnumConstants())
                     .filter(each -> each.name().equalsIgnoreCase(text))
                     .findFirst()
                     .orElseThrow(() ->
-                            unreadable(text, "one of " + Arrays.toString(type.getEnumConstants())));
+                            invalidValue(
+                                    text, "one of " + Arrays.toString(type.getEnumConstants())));
         }
 
-        private Object number(String text) {
+        private Object parseNumber(String text) {
             long value;
             try {
                 value = Long.parseLong(text);
             } catch (NumberFormatException _) {
-                throw unreadable(text, "an integer");
+                throw invalidValue(text, "an integer");
             }
             if (value < min || value > max) {
                 throw new IllegalArgumentException(
@@ -126,10 +127,10 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             return (min == Long.MIN_VALUE ? "…" : min) + ".." + (max == Long.MAX_VALUE ? "…" : max);
         }
 
-        private IllegalArgumentException unreadable(String text, String wanted) {
+        private IllegalArgumentException invalidValue(String text, String expected) {
             return new IllegalArgumentException(
                     "invalid value for the bound %s: \"%s\"; expected %s"
-                            .formatted(name, text, wanted));
+                            .formatted(name, text, expected));
         }
     }
 
@@ -185,13 +186,13 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                 .collect(Collectors.toSet());
     }
 
-    /// True when this is the type of these bounds, or of the parameters in them.
+    /// Returns true if `type` is the bounds record or its parameters record.
     public static boolean isPart(Class<?> bounds, Type type) {
         return type instanceof Class<?> && parts(bounds).contains(type);
     }
 
     /// Returns true if the bounds enable the claim; see [When].
-    boolean allow(Record within, Class<?> claim) {
+    boolean enables(Record within, Class<?> claim) {
         var when = claim.getAnnotation(When.class);
         if (when == null) {
             return true;
@@ -206,7 +207,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             } catch (InvocationTargetException e) {
                 throw rejected(record, e);
             } catch (ReflectiveOperationException _) {
-                // It may be one of the parameters; else it is told below.
+                // Try the parameters record next. If that fails too, the error is thrown
+                // below.
             }
         }
         throw Mistake.malformed(
@@ -222,7 +224,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         var list = component.getType() == List.class;
         var element = list ? elementOf(type) : component.getType();
         var initial = component.getAnnotation(Default.class);
-        if (initial == null || !readable(element)) {
+        if (initial == null || !isSupported(element)) {
             throw badBounds(
                     component,
                     "the bound %s has no @Default, or its type %s is not supported"
@@ -231,7 +233,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                             .formatted(component.getName()));
         }
         var range = Optional.ofNullable(component.getAnnotation(Range.class));
-        var narrowest = element == int.class || element == Integer.class;
+        var isInt = element == int.class || element == Integer.class;
         return new Bound(
                 component.getName(),
                 element,
@@ -241,11 +243,11 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                         .map(Running::value)
                         .orElse(initial.value()),
                 range.map(Range::min)
-                        .filter(min -> !narrowest || min >= Integer.MIN_VALUE)
-                        .orElse(narrowest ? Integer.MIN_VALUE : Long.MIN_VALUE),
+                        .filter(min -> !isInt || min >= Integer.MIN_VALUE)
+                        .orElse(isInt ? Integer.MIN_VALUE : Long.MIN_VALUE),
                 range.map(Range::max)
-                        .filter(max -> !narrowest || max <= Integer.MAX_VALUE)
-                        .orElse(narrowest ? Integer.MAX_VALUE : Long.MAX_VALUE));
+                        .filter(max -> !isInt || max <= Integer.MAX_VALUE)
+                        .orElse(isInt ? Integer.MAX_VALUE : Long.MAX_VALUE));
     }
 
     private static MistakeException badBounds(RecordComponent at, String what, String usualCause) {
@@ -260,7 +262,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                 : Object.class;
     }
 
-    private static boolean readable(Class<?> type) {
+    private static boolean isSupported(Class<?> type) {
         return type.isEnum()
                 || List.of(
                                 int.class,
@@ -294,15 +296,15 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     @SuppressWarnings("unchecked")
     private static Record read(Class<? extends Record> type, Iterator<Object> values) {
         var components = Records.components(type);
-        var given = new Object[components.size()];
-        for (int i = 0; i < given.length; i++) {
+        var arguments = new Object[components.size()];
+        for (int i = 0; i < arguments.length; i++) {
             var component = components.get(i).getType();
-            given[i] =
+            arguments[i] =
                     component.isRecord()
                             ? read((Class<? extends Record>) component, values)
                             : values.next();
         }
-        return Records.construct(type, given);
+        return Records.construct(type, arguments);
     }
 
     /// Returns the defaults for generated servers, by name. Without a parameters record, it

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param host the acting host; empty for an action on the shared variables
 /// @param state the host's state, or the shared variables if there is no host
 /// @param read the additional input: a packet, an inbox or the shared variables
-/// @param outcome the result after step constraints; see [StepRunner#taken]
+/// @param outcome the result after step constraints; see [StepRunner#applyStepConstraints]
 /// @param answer the result that the action returned
 public record Cell(
         Optional<HostId> host,

@@ -73,12 +73,12 @@ public record ClaimType(
             return Optional.empty();
         }
         var type = TypeToken.of(record).resolveType(Witnessed.class.getTypeParameters()[0]);
-        var located = located(type.getType());
-        boolean chosen =
+        var located = genericComponent(type.getType());
+        boolean isHostOrPacket =
                 located.stream()
                         .anyMatch(c ->
                                 c instanceof Component.Hosts || c instanceof Component.Packets);
-        if (!chosen) {
+        if (!isHostOrPacket) {
             throw Mistake.malformed(
                     record,
                     "the witness of the claim %s must be a packet or a host, not %s"
@@ -105,11 +105,11 @@ public record ClaimType(
         if (Ghost.class.isAssignableFrom(raw)) {
             return new Component.GhostVariables(raw);
         }
-        return located(component.getGenericType())
+        return genericComponent(component.getGenericType())
                 .orElseGet(() -> new Component.Values(Parameter.of(component)));
     }
 
-    private static Optional<Component> located(Type type) {
+    private static Optional<Component> genericComponent(Type type) {
         if (!(type instanceof ParameterizedType generic)) {
             return Optional.empty();
         }

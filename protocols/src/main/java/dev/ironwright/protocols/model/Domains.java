@@ -50,20 +50,21 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (parameter.type() == bounds.getClass()) {
             return List.of(bounds);
         }
-        return find(parameter).orElseThrow(() -> withoutDomain(owner, parameter));
+        return find(parameter).orElseThrow(() -> noDomainError(owner, parameter));
     }
 
     /// Returns the parameter's values, or empty if it has no domain.
     public Optional<List<?>> find(Parameter parameter) {
-        return named(parameter).or(() -> byType(parameter));
+        return byName(parameter).or(() -> byType(parameter));
     }
 
     /// Returns the value of the named member of the bounds, if it exists.
     public Optional<Object> said(String name) {
-        return methods(name).findFirst().map(this::answer);
+        return methods(name).findFirst().map(this::invoke);
     }
 
-    /// The methods with this name, of the bounds and then of the parameters in them.
+    /// Returns the no-argument methods with this name: first those of the bounds record, then
+    /// those of its nested parameters record.
     private Stream<Method> methods(String name) {
         return Stream.concat(Stream.of(bounds), BoundsType.parametersOf(bounds).stream())
                 .flatMap(part -> METHODS.get(part.getClass()).get(name).stream());
@@ -75,15 +76,15 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         tuples.add(new Object[0]);
         for (var parameter : parameters) {
             var values = of(owner, parameter);
-            var longer = new ArrayList<Object[]>();
+            var extended = new ArrayList<Object[]>();
             for (var tuple : tuples) {
                 for (var value : values) {
                     var next = Arrays.copyOf(tuple, tuple.length + 1);
                     next[tuple.length] = value;
-                    longer.add(next);
+                    extended.add(next);
                 }
             }
-            tuples = longer;
+            tuples = extended;
         }
         return tuples;
     }
@@ -107,7 +108,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return setup.roles().stream().map(Setup.Role::name).toList();
     }
 
-    private Optional<List<?>> named(Parameter parameter) {
+    private Optional<List<?>> byName(Parameter parameter) {
         for (var name : parameter.domainNames()) {
             var values =
                     methods(name)
@@ -121,11 +122,11 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     }
 
     private List<?> valuesOf(Method method) {
-        var values = (Iterable<?>) answer(method);
+        var values = (Iterable<?>) invoke(method);
         return StreamSupport.stream(values.spliterator(), false).toList();
     }
 
-    private Object answer(Method method) {
+    private Object invoke(Method method) {
         try {
             method.setAccessible(true);
             return method.getDeclaringClass().isInstance(bounds)
@@ -173,7 +174,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 .orElse(hosts);
     }
 
-    /// Claims recognize the shared variables only by the actions that use them.
+    /// Returns the error for a parameter that has the type of the shared variables. An action
+    /// cannot declare such a parameter, and a claim can only if some action uses the
+    /// variables.
     private static MistakeException misusedSharedVariables(
             Class<?> owner, Parameter parameter, String type) {
         var problem =
@@ -190,7 +193,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 .asException();
     }
 
-    private MistakeException withoutDomain(Class<?> owner, Parameter parameter) {
+    private MistakeException noDomainError(Class<?> owner, Parameter parameter) {
         if (parameter.type() instanceof Class<?> type
                 && type.isRecord()
                 && setup.shared().stream().anyMatch(type::isInstance)) {

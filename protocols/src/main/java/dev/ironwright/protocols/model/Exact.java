@@ -99,7 +99,8 @@ public final class Exact {
         return value;
     }
 
-    /// The fraction is cut off first, as a cast does.
+    /// Returns the value if its integer part is in the range of the target type, and otherwise
+    /// throws an `ArithmeticException`. The fraction is ignored, as in a cast.
     private static double within(double value, double least, double beyond, String type) {
         double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
         if (!(whole >= least && whole < beyond)) {

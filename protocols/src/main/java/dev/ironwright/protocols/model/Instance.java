@@ -34,8 +34,8 @@ public record Instance(
     /// An action with concrete parameter values, and its declaration.
     public record BoundAction(ActionType type, Action<?> action) {}
 
-    static Instance of(Model written, Record bounds, Optional<Network> network) {
-        var model = written.asking(bounds);
+    static Instance of(Model declaredModel, Record bounds, Optional<Network> network) {
+        var model = declaredModel.enabledBy(bounds);
         var declared = setup(model, bounds);
         var setup = network.map(declared::over).orElse(declared);
         new WellFormed(setup).check(model);
@@ -162,7 +162,7 @@ public record Instance(
 
     /// Returns the [Local] of the host at this index in [#hosts], or of a global action for -1.
     public Local local(int host) {
-        return new Place(this, host < 0 ? StepRunner.SHARED : hosts.get(host));
+        return new LocalView(this, host < 0 ? StepRunner.SHARED : hosts.get(host));
     }
 
     /// Returns the role of the host at this index in [#hosts].
@@ -176,7 +176,7 @@ public record Instance(
         return hosts.indexOf(host);
     }
 
-    private record Place(Instance instance, HostId self) implements Local {
+    private record LocalView(Instance instance, HostId self) implements Local {
 
         @Override
         public List<HostId> hosts() {

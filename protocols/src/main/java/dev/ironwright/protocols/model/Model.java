@@ -106,7 +106,7 @@ public record Model(
         nested.forEach(ModelAssertions::enable);
         var actions =
                 nested.stream()
-                        .filter(each -> concrete(each, Action.class))
+                        .filter(each -> isConcreteSubtype(each, Action.class))
                         .map(ActionType::of)
                         .sorted(Comparator.comparing(ActionType::name))
                         .toList();
@@ -121,26 +121,26 @@ public record Model(
                 BoundsType.of((Class<? extends Record>) bounds),
                 actions,
                 nested.stream()
-                        .filter(each -> concrete(each, Claim.class))
-                        .filter(each -> !concrete(each, StepConstraint.class))
+                        .filter(each -> isConcreteSubtype(each, Claim.class))
+                        .filter(each -> !isConcreteSubtype(each, StepConstraint.class))
                         .map(each -> ClaimType.of(each, context))
                         .sorted(Comparator.comparing(ClaimType::name))
                         .toList(),
                 nested.stream()
-                        .filter(each -> concrete(each, StepConstraint.class))
+                        .filter(each -> isConcreteSubtype(each, StepConstraint.class))
                         .map(each -> StepLimit.of(each, bounds))
                         .sorted(Comparator.comparing(StepLimit::name))
                         .toList(),
                 nested.stream()
-                        .filter(each -> concrete(each, Picture.class))
+                        .filter(each -> isConcreteSubtype(each, Picture.class))
                         .map(each -> PictureType.of(each, context))
                         .sorted(Comparator.comparing(PictureType::name))
                         .toList());
     }
 
-    /// The classes nested in a protocol and in the interfaces that it implements, at any depth; not
-    /// those of a specification that is nested in it. Those of its superclasses count unless it
-    /// hides them.
+    /// Returns the classes nested at any depth in a protocol and in its interfaces, except
+    /// those of a nested specification. Those of its superclasses are included unless it hides
+    /// them.
     public static Stream<Class<?>> parts(Class<?> protocol) {
         var own =
                 Stream.concat(Stream.of(protocol), interfaces(protocol))
@@ -168,23 +168,24 @@ public record Model(
                 .flatMap(each -> Stream.concat(Stream.of(each), nested(each)));
     }
 
-    /// The states of specifications, each with the refinement that gives it.
+    /// Maps the state type of each specification to the refinement claim that computes that
+    /// state.
     private static Map<Class<?>, ClaimType> abstractions(
             List<Class<?>> nested, ClaimType.Context context) {
-        var given = new LinkedHashMap<Class<?>, ClaimType>();
+        var refinements = new LinkedHashMap<Class<?>, ClaimType>();
         for (var refinement : nested) {
-            if (concrete(refinement, Refinement.class)) {
+            if (isConcreteSubtype(refinement, Refinement.class)) {
                 var state =
                         TypeToken.of(refinement)
                                 .resolveType(Refinement.class.getTypeParameters()[0])
                                 .getRawType();
-                given.putIfAbsent(state, ClaimType.of(refinement, context));
+                refinements.putIfAbsent(state, ClaimType.of(refinement, context));
             }
         }
-        return given;
+        return refinements;
     }
 
-    private static boolean concrete(Class<?> type, Class<?> wanted) {
+    private static boolean isConcreteSubtype(Class<?> type, Class<?> wanted) {
         return wanted.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 
@@ -246,8 +247,8 @@ public record Model(
     ///
     /// @throws IllegalArgumentException if a name is unknown
     public Model claiming(List<String> names) {
-        checkThere(names);
-        return keeping(claim ->
+        requireClaims(names);
+        return filterClaims(claim ->
                 claim.is(Constraint.class)
                         || claim.is(Final.class)
                         || names.contains(claim.name()));
@@ -258,19 +259,19 @@ public record Model(
     ///
     /// @throws IllegalArgumentException if a name is unknown
     public Model aiming(List<String> goals) {
-        checkThere(goals);
-        return keeping(claim ->
+        requireClaims(goals);
+        return filterClaims(claim ->
                 goals.isEmpty() || !claim.is(Reachable.class) || goals.contains(claim.name()));
     }
 
     /// Returns a copy with the claims that these bounds enable; see [When].
-    Model asking(Record within) {
-        var asked = keeping(claim -> bounds.allow(within, claim.record()));
-        return asked.limitedBy(
-                limits.stream().filter(limit -> bounds.allow(within, limit.record())).toList());
+    Model enabledBy(Record within) {
+        var filtered = filterClaims(claim -> bounds.enables(within, claim.record()));
+        return filtered.withLimits(
+                limits.stream().filter(limit -> bounds.enables(within, limit.record())).toList());
     }
 
-    private Model keeping(Predicate<ClaimType> wanted) {
+    private Model filterClaims(Predicate<ClaimType> wanted) {
         return new Model(
                 type,
                 bounds,
@@ -281,11 +282,11 @@ public record Model(
                 protocol);
     }
 
-    private Model limitedBy(List<StepLimit> fewer) {
-        return new Model(type, bounds, actions, claims, fewer, pictures, protocol);
+    private Model withLimits(List<StepLimit> newLimits) {
+        return new Model(type, bounds, actions, claims, newLimits, pictures, protocol);
     }
 
-    private void checkThere(List<String> names) {
+    private void requireClaims(List<String> names) {
         for (var name : names) {
             if (claim(name).isEmpty()) {
                 throw new IllegalArgumentException(

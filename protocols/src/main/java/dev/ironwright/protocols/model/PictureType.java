@@ -28,7 +28,7 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
                 Records.components(record).stream()
                         .map(component -> ClaimType.component(component, context))
                         .toList();
-        if (components.stream().anyMatch(PictureType::isUnseen)) {
+        if (components.stream().anyMatch(PictureType::isUnsupported)) {
             throw Mistake.malformed(
                     record,
                     "a picture cannot have a Change or a specification state as a component: "
@@ -39,7 +39,7 @@ public record PictureType(Class<? extends Picture> record, List<Component> compo
         return new PictureType((Class<? extends Picture>) record, components);
     }
 
-    private static boolean isUnseen(Component component) {
+    private static boolean isUnsupported(Component component) {
         return component instanceof Component.Changes || component instanceof Component.Abstraction;
     }
 }

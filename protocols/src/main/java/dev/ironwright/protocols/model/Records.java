@@ -46,9 +46,9 @@ public final class Records {
         return construct(constructor(record), components);
     }
 
-    /// The record that this constructor makes of these components.
+    /// Calls a record's constructor with these components.
     ///
-    /// @throws IllegalArgumentException when it rejects them
+    /// @throws IllegalArgumentException if the constructor rejects them
     public static <R> R construct(Constructor<R> constructor, Object... components) {
         try {
             return constructor.newInstance(components);

@@ -50,10 +50,10 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
         }
         return new StepLimit(
                 (Class<? extends StepConstraint>) record,
-                Records.components(record).stream().map(c -> seen(c, bounds)).toList());
+                Records.components(record).stream().map(c -> bindingOf(c, bounds)).toList());
     }
 
-    private static Seen seen(RecordComponent component, Class<?> bounds) {
+    private static Seen bindingOf(RecordComponent component, Class<?> bounds) {
         var raw = component.getType();
         if (raw == bounds) {
             return new Seen.TheBounds();

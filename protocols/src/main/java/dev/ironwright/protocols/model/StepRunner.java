@@ -27,7 +27,7 @@ import java.util.Optional;
 /// Evaluates a model's actions and applies its step constraints to the results.
 public final class StepRunner {
 
-    /// Stands for the shared variables where a host would.
+    /// The placeholder host id of the shared variables.
     static final HostId SHARED = new HostId("shared", 0);
 
     private final Record bounds;
@@ -46,7 +46,7 @@ public final class StepRunner {
     /// A candidate transition to test against the step constraints.
     ///
     /// @param read the action's additional input: a packet, inbox, host or the shared variables
-    private record Possible(
+    private record Candidate(
             Action<?> action, Object state, Object read, HostId self, Move<?> move) {
 
         Optional<Object> value(Seen component, Record bounds) {
@@ -104,14 +104,14 @@ public final class StepRunner {
         return switch (outcome) {
             case Outcome.Skip<?> skip -> skip;
             case Outcome.Stay<?> stay ->
-                    against(new Possible(action, state, read, self, Outcome.to(state)))
+                    firstViolated(new Candidate(action, state, read, self, Outcome.to(state)))
                             .<Outcome<?>>map(StepRunner::skip)
                             .orElse(stay);
             case Move<?> move ->
-                    against(new Possible(action, state, read, self, move))
+                    firstViolated(new Candidate(action, state, read, self, move))
                             .<Outcome<?>>map(StepRunner::skip)
                             .orElse(move);
-            case Outcome.OneOf<?> several -> filterMoves(action, state, read, self, several);
+            case Outcome.OneOf<?> choice -> filterMoves(action, state, read, self, choice);
         };
     }
 
@@ -131,33 +131,34 @@ public final class StepRunner {
     }
 
     private <S> Outcome<?> filterMoves(
-            Action<?> action, Object state, Object read, HostId self, Outcome.OneOf<S> several) {
-        var left = new ArrayList<Move<S>>();
+            Action<?> action, Object state, Object read, HostId self, Outcome.OneOf<S> choice) {
+        var allowed = new ArrayList<Move<S>>();
         var reasons = new ArrayList<StepConstraint>();
-        for (var move : several.moves()) {
-            var against = against(new Possible(action, state, read, self, move));
-            against.ifPresentOrElse(reasons::add, () -> left.add(move));
+        for (var move : choice.moves()) {
+            var violated = firstViolated(new Candidate(action, state, read, self, move));
+            violated.ifPresentOrElse(reasons::add, () -> allowed.add(move));
         }
         if (reasons.isEmpty()) {
-            return several;
+            return choice;
         }
-        return left.isEmpty() ? skip(reasons.getFirst()) : Outcome.oneOf(left);
+        return allowed.isEmpty() ? skip(reasons.getFirst()) : Outcome.oneOf(allowed);
     }
 
     private static Outcome<?> skip(StepConstraint constraint) {
         return new Outcome.Skip<>("bounds: " + constraint.reason());
     }
 
-    /// The first constraint that leaves out a step.
-    private Optional<StepConstraint> against(Possible step) {
+    /// Returns the first step constraint that the step violates, if any.
+    private Optional<StepConstraint> firstViolated(Candidate step) {
         return limits.stream()
-                .flatMap(limit -> constraint(limit, step).stream())
+                .flatMap(limit -> instantiate(limit, step).stream())
                 .filter(constraint -> !holds(constraint))
                 .findFirst();
     }
 
-    /// The constraint with what it sees; empty when it is about other steps.
-    private Optional<StepConstraint> constraint(StepLimit limit, Possible step) {
+    /// Instantiates a step constraint with the values of a step. Returns empty if the
+    /// constraint does not apply to the step.
+    private Optional<StepConstraint> instantiate(StepLimit limit, Candidate step) {
         var values = new Object[limit.components().size()];
         for (int i = 0; i < values.length; i++) {
             var value = step.value(limit.components().get(i), bounds);
@@ -175,11 +176,11 @@ public final class StepRunner {
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(threw(constraint, e), e);
+            throw new MistakeException(constraintError(constraint, e), e);
         }
     }
 
-    private Mistake threw(StepConstraint constraint, Throwable thrown) {
+    private Mistake constraintError(StepConstraint constraint, Throwable thrown) {
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
                 Mistake.Site.of(constraint.getClass(), "holds"),

@@ -51,10 +51,10 @@ record WellFormed(Setup setup) {
         limit.components().stream()
                 .flatMap(
                         seen -> seen instanceof Seen.TheChange(var state) ? Stream.of(state) : null)
-                .flatMap(state -> missing(state, moved()).stream())
+                .flatMap(state -> undeclaredType(state, changeableStateTypes()).stream())
                 .findFirst()
-                .ifPresent(about -> {
-                    throw aboutNothing(limit.record(), about);
+                .ifPresent(undeclared -> {
+                    throw undeclaredTypeError(limit.record(), undeclared);
                 });
     }
 
@@ -77,20 +77,21 @@ record WellFormed(Setup setup) {
     }
 
     private void checkCrashes(Model model, Faults.Crashes<?> crashes) {
-        var same =
+        var declarations =
                 setup.faults().crashes().stream().filter(c -> c.state() == crashes.state()).count();
-        if (same > 1 || roles().noneMatch(crashes.state()::equals)) {
+        if (declarations > 1 || roles().noneMatch(crashes.state()::equals)) {
             throw Mistake.malformed(
                     model.type(),
                     "crashes of %s are declared twice or for an unknown role (roles: %s)"
                             .formatted(crashes.state().getSimpleName(), names(roles())),
-                    same > 1
+                    declarations > 1
                             ? "Remove one of the calls, or list both outcomes with `crashesOneOf`."
                             : "Pass `crashes` the same state class as `hosts(…)`.");
         }
     }
 
-    /// Clocks tick one at a time, so none can when no two may differ.
+    /// Rejects a skew of 0 for several hosts. Clocks tick one at a time, so they could never
+    /// advance.
     private void checkClocks(Model model, Faults.Clocks clocks) {
         int hosts = setup.roles().stream().mapToInt(Setup.Role::hosts).sum();
         if (clocks.skew() == 0 && clocks.last() > 0 && hosts > 1) {
@@ -105,7 +106,7 @@ record WellFormed(Setup setup) {
         }
     }
 
-    private void checkTime(ActionType type) {
+    private void checkClockParameter(ActionType type) {
         boolean reads = type.parameters().stream().anyMatch(p -> p.type() == Clock.class);
         if (reads && type.isOfNoHost()) {
             throw Mistake.malformed(
@@ -116,12 +117,15 @@ record WellFormed(Setup setup) {
     }
 
     private void check(ActionType type) {
-        checkTime(type);
-        if (moved().noneMatch(each -> type.state().isAssignableFrom(each))) {
+        checkClockParameter(type);
+        if (changeableStateTypes().noneMatch(each -> type.state().isAssignableFrom(each))) {
             throw Mistake.malformed(
                     type.record(),
                     "the action %s changes the state %s, but the setup declares %s"
-                            .formatted(type.name(), type.state().getSimpleName(), names(moved())),
+                            .formatted(
+                                    type.name(),
+                                    type.state().getSimpleName(),
+                                    names(changeableStateTypes())),
                     "Add hosts with this state to the setup, or correct the action's"
                             + " type argument.");
         }
@@ -164,41 +168,42 @@ record WellFormed(Setup setup) {
             throw Mistake.malformed(
                     type.record(),
                     ("the action %s reads the shared variables %s, but the setup" + " declares %s")
-                            .formatted(type.name(), shared.getSimpleName(), names(variables())),
+                            .formatted(type.name(), shared.getSimpleName(), names(variableTypes())),
                     "Add `.shared(new %s(…))` to the setup.".formatted(shared.getSimpleName()));
         }
     }
 
     private void check(ClaimType type) {
         Stream.concat(type.components().stream(), type.witness().stream())
-                .flatMap(component -> missing(component).stream())
+                .flatMap(component -> undeclaredType(component).stream())
                 .findFirst()
-                .ifPresent(about -> {
-                    throw aboutNothing(type.record(), about);
+                .ifPresent(undeclared -> {
+                    throw undeclaredTypeError(type.record(), undeclared);
                 });
     }
 
-    private MistakeException aboutNothing(Class<?> claim, Class<?> about) {
+    private MistakeException undeclaredTypeError(Class<?> claim, Class<?> undeclared) {
         return Mistake.malformed(
                 claim,
                 "the claim %s refers to %s, but the setup declares %s"
                         .formatted(
                                 claim.getSimpleName(),
-                                about.getSimpleName(),
-                                names(Stream.concat(roles(), variables()))),
+                                undeclared.getSimpleName(),
+                                names(Stream.concat(roles(), variableTypes()))),
                 "For At and Change, use the state class passed to `hosts(…)`, not a"
                         + " subtype. Declare shared or ghost variables in the setup.");
     }
 
-    /// The type that a component is about, when nothing in the setup has it.
-    private Optional<Class<?>> missing(Component component) {
+    /// Returns the state type that a claim component refers to, if the setup does not declare
+    /// that type.
+    private Optional<Class<?>> undeclaredType(Component component) {
         return switch (component) {
-            case Component.Hosts(var state) -> missing(state, roles());
-            case Component.AllHosts(var state) -> missing(state, roles());
+            case Component.Hosts(var state) -> undeclaredType(state, roles());
+            case Component.AllHosts(var state) -> undeclaredType(state, roles());
             case Component.Changes(var state) ->
-                    missing(state, Stream.concat(roles(), variables()));
-            case Component.SharedVariables(var type) -> missing(type, variables());
-            case Component.GhostVariables(var type) -> missing(type, variables());
+                    undeclaredType(state, Stream.concat(roles(), variableTypes()));
+            case Component.SharedVariables(var type) -> undeclaredType(type, variableTypes());
+            case Component.GhostVariables(var type) -> undeclaredType(type, variableTypes());
             case Component.Packets _,
                     Component.AllPackets _,
                     Component.AllCopies _,
@@ -211,7 +216,7 @@ record WellFormed(Setup setup) {
         };
     }
 
-    private static Optional<Class<?>> missing(Class<?> wanted, Stream<Class<?>> available) {
+    private static Optional<Class<?>> undeclaredType(Class<?> wanted, Stream<Class<?>> available) {
         return available.anyMatch(wanted::isAssignableFrom)
                 ? Optional.empty()
                 : Optional.of(wanted);
@@ -221,11 +226,11 @@ record WellFormed(Setup setup) {
         return setup.roles().stream().map(Setup.Role::state);
     }
 
-    private Stream<Class<?>> moved() {
+    private Stream<Class<?>> changeableStateTypes() {
         return Stream.concat(roles(), setup.shared().stream().map(Object::getClass));
     }
 
-    private Stream<Class<?>> variables() {
+    private Stream<Class<?>> variableTypes() {
         return Stream.concat(setup.shared().stream(), setup.ghost().stream()).map(Object::getClass);
     }
 

@@ -63,7 +63,8 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
         return new CompiledModel(List.of(), load(classes), List.of(), Optional.empty(), Set.of());
     }
 
-    /// Adds the file around a nested protocol, so that the protocol is scanned too.
+    /// Adds the source file that encloses a nested protocol, so that the lint scans the
+    /// protocol too. Adds a warning instead if the file is missing.
     private CompiledModel withOwnSource(CompiledModel model) {
         var sources = new ArrayList<>(model.sources());
         var warnings = new ArrayList<>(model.warnings());
@@ -91,8 +92,9 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
                 sources, model.classes(), warnings, model.variant(), model.helpers());
     }
 
-    /// Loads the base model's classes with those around the nested classes of the hierarchy.
-    /// Package-private classes are accessible only within one class loader, so they come along.
+    /// Loads the base model's classes, together with the classes that enclose any nested
+    /// protocol class. Their package-private neighbours are loaded too, because package access
+    /// works only within one class loader.
     private ModelClasses load(Map<String, byte[]> base) {
         var all = new HashMap<>(base);
         var model = new HashSet<>(base.keySet());
@@ -107,11 +109,11 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
                     model.add(name);
                 }
                 var code = files.get(host);
-                boolean hidden =
+                boolean isPackagePrivate =
                         code != null
                                 && host.lastIndexOf('.') <= nested.getPackageName().length()
                                 && !ClassFile.of().parse(code).flags().has(AccessFlag.PUBLIC);
-                if (model.contains(name) || hidden) {
+                if (model.contains(name) || isPackagePrivate) {
                     all.putIfAbsent(name, files.get(name));
                 }
             }
@@ -126,8 +128,8 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
                 Class::getSuperclass);
     }
 
-    private static Map<String, byte[]> classFiles(Class<?> near) {
-        return ClassPath.placeOf(near).map(ClassPath::classesIn).orElse(Map.of());
+    private static Map<String, byte[]> classFiles(Class<?> member) {
+        return ClassPath.placeOf(member).map(ClassPath::classesIn).orElse(Map.of());
     }
 
     private static List<Path> classPath() {

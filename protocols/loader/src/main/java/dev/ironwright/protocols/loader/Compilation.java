@@ -28,18 +28,18 @@ record Compilation(
         Map<String, SourceFile> origins,
         List<Diagnostic> warnings) {
 
-    private record Place(List<String> files, List<Path> classPath) {}
+    private record CacheKey(List<String> files, List<Path> classPath) {}
 
-    /// The latest of each model without warnings.
-    private static final Cache<Place, Compilation> LATEST =
+    /// The most recent compilation of each model that had no warnings.
+    private static final Cache<CacheKey, Compilation> LATEST =
             CacheBuilder.newBuilder().maximumSize(32).softValues().build();
 
-    /// All errors are wanted, so the compiler goes on after the first as far as it can.
+    /// The javac options, which make it continue after an error and report all errors.
     private static final List<String> OPTIONS =
             List.of(
                     "-proc:none",
                     "-g",
-                    // Nobody has to name a file after the class in it.
+                    // A model's files need not be named after their classes.
                     "-Xlint:all,-auxiliaryclass",
                     "-Xmaxerrs",
                     "10000",
@@ -47,44 +47,47 @@ record Compilation(
                     "10000",
                     "--should-stop=ifError=FLOW");
 
-    /// Compiles these sources against what every model may use, and `more`.
+    /// Compiles these sources against the standard model class path and `extraClassPath`.
     ///
-    /// @throws LoadException with every error when they do not compile
-    static Compilation of(List<SourceFile> sources, List<Path> more) {
-        return of(sources, Libraries.ofProcess(more));
+    /// @throws LoadException with all errors, if the sources do not compile
+    static Compilation of(List<SourceFile> sources, List<Path> extraClassPath) {
+        return of(sources, Libraries.ofProcess(extraClassPath));
     }
 
     static Compilation of(List<SourceFile> sources, Libraries libraries) {
         var classPath = new ArrayList<>(ClassPath.ofModels());
         classPath.addAll(libraries.all());
         var compiler = new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY);
-        var place = new Place(sources.stream().map(SourceFile::name).toList(), classPath);
+        var key = new CacheKey(sources.stream().map(SourceFile::name).toList(), classPath);
         var compilation =
-                Optional.ofNullable(LATEST.getIfPresent(place))
-                        .flatMap(before -> before.changed(sources, compiler))
+                Optional.ofNullable(LATEST.getIfPresent(key))
+                        .flatMap(before -> before.recompileChanged(sources, compiler))
                         .orElseGet(() -> of(sources, compiler));
         // A user's library may be rebuilt between two compilations.
         if (compilation.warnings.isEmpty() && libraries.added().isEmpty()) {
-            LATEST.put(place, compilation);
+            LATEST.put(key, compilation);
         }
         return compilation;
     }
 
-    /// The same with the classes of the files that have changed; nothing where others may have to be
-    /// compiled again too, or where the compiler has something to say.
-    private Optional<Compilation> changed(List<SourceFile> now, MemoryCompiler compiler) {
-        var same = new HashSet<>(sources);
-        var changed = now.stream().filter(file -> !same.contains(file)).toList();
+    /// Recompiles only the changed files, and reuses the other classes. Returns empty if a
+    /// full compilation is needed, because a declaration changed or javac reported an error or
+    /// warning.
+    private Optional<Compilation> recompileChanged(
+            List<SourceFile> newSources, MemoryCompiler compiler) {
+        var unchanged = new HashSet<>(sources);
+        var changed = newSources.stream().filter(file -> !unchanged.contains(file)).toList();
         if (changed.isEmpty()) {
             return Optional.of(this);
         }
-        same.retainAll(now);
-        var kept = Map.copyOf(Maps.filterKeys(classes, name -> same.contains(origins.get(name))));
-        if (kept.isEmpty()) {
+        unchanged.retainAll(newSources);
+        var reused =
+                Map.copyOf(Maps.filterKeys(classes, name -> unchanged.contains(origins.get(name))));
+        if (reused.isEmpty()) {
             return Optional.empty();
         }
-        var result = compiler.compile(now, changed, kept);
-        var replaced = Maps.filterKeys(classes, name -> !kept.containsKey(name));
+        var result = compiler.compile(newSources, changed, reused);
+        var replaced = Maps.filterKeys(classes, name -> !reused.containsKey(name));
         var messages = CompilerMessages.of(result.messages());
         if (!result.succeeded()
                 || !messages.warnings().isEmpty()
@@ -93,13 +96,13 @@ record Compilation(
         }
         return Optional.of(
                 new Compilation(
-                        now,
-                        joined(kept, result.classes()),
-                        joined(Maps.filterKeys(origins, kept::containsKey), result.origins()),
+                        newSources,
+                        union(reused, result.classes()),
+                        union(Maps.filterKeys(origins, reused::containsKey), result.origins()),
                         List.of()));
     }
 
-    private static <T> Map<String, T> joined(Map<String, T> one, Map<String, T> other) {
+    private static <T> Map<String, T> union(Map<String, T> one, Map<String, T> other) {
         var all = new HashMap<>(one);
         all.putAll(other);
         return Map.copyOf(all);

@@ -15,15 +15,16 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     private static final Pattern PACKAGE_OF_CLASS =
             Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
-    /// Sorts what the compiler said.
-    static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> said) {
+    /// Separates javac's diagnostics into errors and warnings.
+    static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> reported) {
         var errors = new ArrayList<Diagnostic>();
         var warnings = new ArrayList<Diagnostic>();
-        for (var each : said) {
+        for (var each : reported) {
             switch (each.getKind()) {
                 case ERROR -> errors.add(diagnostic(each));
                 case WARNING, MANDATORY_WARNING -> {
-                    // The others are about what Guava's own class files lack.
+                    // Warnings without a source file concern annotations that Guava's classes
+                    // lack.
                     if (source(each).isPresent()) {
                         warnings.add(diagnostic(each));
                     }
@@ -35,24 +36,26 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     }
 
     private static Optional<SourceFile> source(
-            javax.tools.Diagnostic<? extends JavaFileObject> said) {
-        return Optional.<JavaFileObject>ofNullable(said.getSource())
+            javax.tools.Diagnostic<? extends JavaFileObject> reported) {
+        return Optional.<JavaFileObject>ofNullable(reported.getSource())
                 .flatMap(MemoryCompiler::source);
     }
 
-    private static Diagnostic diagnostic(javax.tools.Diagnostic<? extends JavaFileObject> said) {
-        var message = PACKAGE_OF_CLASS.matcher(said.getMessage(Locale.ENGLISH)).replaceAll("");
-        var source = source(said);
+    private static Diagnostic diagnostic(
+            javax.tools.Diagnostic<? extends JavaFileObject> reported) {
+        var message = PACKAGE_OF_CLASS.matcher(reported.getMessage(Locale.ENGLISH)).replaceAll("");
+        var source = source(reported);
         if (source.isEmpty()) {
             return Diagnostic.of("javac", message);
         }
         var file = source.get();
-        var line = Math.toIntExact(Math.max(0, said.getLineNumber()));
-        var column = line == 0 ? 0 : columnOf(file.text(), said.getPosition());
+        var line = Math.toIntExact(Math.max(0, reported.getLineNumber()));
+        var column = line == 0 ? 0 : columnOf(file.text(), reported.getPosition());
         return Diagnostic.of(file, line, column, message);
     }
 
-    /// Counted here, because the compiler counts a tab as up to eight columns.
+    /// Returns the 1-based column of an offset. The column from javac is not used, because
+    /// javac counts a tab as up to eight columns.
     private static int columnOf(String text, long position) {
         var at = Math.toIntExact(position);
         var before = text.substring(0, at);

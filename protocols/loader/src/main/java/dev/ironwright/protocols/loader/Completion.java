@@ -55,8 +55,8 @@ public record Completion(String name, String detail, Call call, String doc) {
         WITH_ARGUMENTS
     }
 
-    private static final String HERE = "completed__";
-    private static final int MOST = 200;
+    private static final String CARET_MARKER = "completed__";
+    private static final int MAX_PROPOSALS = 200;
 
     /// The names that javac invents when a class file has none.
     private static final Pattern SYNTHETIC_NAME = Pattern.compile("arg\\d+");
@@ -80,56 +80,59 @@ public record Completion(String name, String detail, Call call, String doc) {
             end++;
         }
         var prefix = text.substring(start, caret).toLowerCase(Locale.ROOT);
-        // At the end of a line, what follows would else be read as the name of a variable.
+        // Without a semicolon, javac would parse the next line as a variable name.
         var rest = text.substring(end);
-        var written = HERE + (rest.lines().findFirst().orElse("").isBlank() ? ";" : "");
-        var asked = new SourceFile(file.name(), text.substring(0, start) + written + rest);
-        var all = files.stream().map(each -> each.equals(file) ? asked : each).toList();
+        var marker = CARET_MARKER + (rest.lines().findFirst().orElse("").isBlank() ? ";" : "");
+        var markedFile = new SourceFile(file.name(), text.substring(0, start) + marker + rest);
+        var all = files.stream().map(each -> each.equals(file) ? markedFile : each).toList();
         return ResolvedSources.read(
-                all, checked -> new Finder(checked, prefix, asked).completions());
+                all, resolved -> new Finder(resolved, prefix, markedFile).completions());
     }
 
     private static final class Finder {
 
-        private final ResolvedSources checked;
+        private final ResolvedSources resolved;
         private final String prefix;
         private final SourceFile file;
         private final DocIndex docs;
-        private final Map<String, Completion> found = new LinkedHashMap<>();
+        private final Map<String, Completion> proposals = new LinkedHashMap<>();
 
-        Finder(ResolvedSources checked, String prefix, SourceFile file) {
-            this.checked = checked;
+        Finder(ResolvedSources resolved, String prefix, SourceFile file) {
+            this.resolved = resolved;
             this.prefix = prefix;
             this.file = file;
-            docs = new DocIndex(checked.units().values(), DocTrees.instance(checked.task()));
+            docs = new DocIndex(resolved.units().values(), DocTrees.instance(resolved.task()));
         }
 
         List<Completion> completions() {
-            var unit = checked.units().get(file);
-            var place = unit == null ? null : new Place().scan(new TreePath(unit), null);
-            if (place != null) {
-                find(place);
+            var unit = resolved.units().get(file);
+            var markerPath =
+                    unit == null ? null : new MarkerFinder().scan(new TreePath(unit), null);
+            if (markerPath != null) {
+                find(markerPath);
             }
-            return found.values().stream().limit(MOST).toList();
+            return proposals.values().stream().limit(MAX_PROPOSALS).toList();
         }
 
-        private void find(TreePath place) {
-            var scope = checked.trees().getScope(place);
-            switch (place.getLeaf()) {
+        private void find(TreePath markerPath) {
+            var scope = resolved.trees().getScope(markerPath);
+            switch (markerPath.getLeaf()) {
                 case MemberSelectTree select ->
-                        members(new TreePath(place, select.getExpression()), scope);
+                        members(new TreePath(markerPath, select.getExpression()), scope);
                 case MemberReferenceTree reference ->
-                        members(new TreePath(place, reference.getQualifierExpression()), scope);
-                default -> names(scope);
+                        members(
+                                new TreePath(markerPath, reference.getQualifierExpression()),
+                                scope);
+                default -> proposeNamesInScope(scope);
             }
         }
 
         private void members(TreePath owner, Scope scope) {
-            var type = checked.trees().getTypeMirror(owner);
-            var element = checked.trees().getElement(owner);
+            var type = resolved.trees().getTypeMirror(owner);
+            var element = resolved.trees().getElement(owner);
             var isType = element instanceof TypeElement;
             if (type instanceof ArrayType) {
-                found.put("length", new Completion("length", "int", Call.NONE));
+                proposals.put("length", new Completion("length", "int", Call.NONE));
             } else if (declared(type) instanceof DeclaredType declared) {
                 add(
                         members(declared, scope)
@@ -149,30 +152,31 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         private Stream<? extends Element> members(DeclaredType type, Scope scope) {
-            return checked
+            return resolved
                     .task()
                     .getElements()
                     .getAllMembers((TypeElement) type.asElement())
                     .stream()
-                    .filter(it -> checked.trees().isAccessible(scope, it, type))
-                    .filter(it -> !ofObject(it));
+                    .filter(it -> resolved.trees().isAccessible(scope, it, type))
+                    .filter(it -> !isDeclaredByObject(it));
         }
 
-        private static boolean ofObject(Element member) {
+        private static boolean isDeclaredByObject(Element member) {
             return member.getEnclosingElement() instanceof TypeElement owner
                     && owner.getQualifiedName().contentEquals("java.lang.Object");
         }
 
-        /// From the inside out: variables, members of the classes around, types.
-        private void names(Scope innermost) {
-            TypeElement around = null;
+        /// Proposes the names in scope, from the innermost scope outwards: local variables,
+        /// members of the enclosing classes, and types.
+        private void proposeNamesInScope(Scope innermost) {
+            TypeElement enclosingClass = null;
             for (var scope = innermost; scope != null; scope = scope.getEnclosingScope()) {
                 var type = scope.getEnclosingClass();
-                if (type != null && !type.equals(around)) {
+                if (type != null && !type.equals(enclosingClass)) {
                     var declared = (DeclaredType) type.asType();
                     add(locals(scope), null);
                     add(members(declared, scope), declared);
-                    around = type;
+                    enclosingClass = type;
                 } else if (!prefix.isEmpty() || type != null) {
                     add(locals(scope), null);
                 }
@@ -185,10 +189,10 @@ public record Completion(String name, String detail, Call call, String doc) {
             return all.stream();
         }
 
-        private void add(Stream<? extends Element> elements, @Nullable DeclaredType in) {
+        private void add(Stream<? extends Element> elements, @Nullable DeclaredType receiver) {
             elements.filter(it -> it.getKind() != ElementKind.CONSTRUCTOR)
                     .filter(it -> it.getKind() != ElementKind.PACKAGE)
-                    .filter(it -> !it.getSimpleName().toString().contains(HERE))
+                    .filter(it -> !it.getSimpleName().toString().contains(CARET_MARKER))
                     .filter(it -> !it.getSimpleName().isEmpty())
                     .filter(it ->
                             it.getSimpleName()
@@ -196,21 +200,25 @@ public record Completion(String name, String detail, Call call, String doc) {
                                     .toLowerCase(Locale.ROOT)
                                     .startsWith(prefix))
                     .sorted(Comparator.comparingInt(Finder::rank))
-                    .forEach(it -> found.computeIfAbsent(key(it, in), _ -> completion(it, in)));
+                    .forEach(it ->
+                            proposals.computeIfAbsent(
+                                    key(it, receiver), _ -> completion(it, receiver)));
         }
 
-        /// Distinguishes overloads, but not a name from one that it hides or overrides.
-        private String key(Element element, @Nullable DeclaredType in) {
+        /// Returns the key that removes duplicate proposals. Overloads have different keys; a
+        /// hidden or overridden member has the same key as its replacement.
+        private String key(Element element, @Nullable DeclaredType receiver) {
             var name = element.getSimpleName().toString();
             return element instanceof ExecutableElement method
                     ? name
-                            + signature(method, in).getParameterTypes().stream()
-                                    .map(checked.task().getTypes()::erasure)
+                            + signature(method, receiver).getParameterTypes().stream()
+                                    .map(resolved.task().getTypes()::erasure)
                                     .toList()
                     : name;
         }
 
-        /// Fields first, then methods, then what every record has, types last.
+        /// Returns the sort rank of a proposal: variables first, then methods, then types and
+        /// the methods inherited from `Record`.
         private static int rank(Element element) {
             if (element.getEnclosingElement() instanceof TypeElement owner
                     && owner.getQualifiedName().contentEquals("java.lang.Record")) {
@@ -221,25 +229,25 @@ public record Completion(String name, String detail, Call call, String doc) {
                     : element instanceof ExecutableElement ? 1 : 0;
         }
 
-        private Completion completion(Element element, @Nullable DeclaredType in) {
+        private Completion completion(Element element, @Nullable DeclaredType receiver) {
             var name = element.getSimpleName().toString();
             var entry =
                     docs.find(element)
-                            .or(() -> LibraryDocs.find(element, checked.task().getElements()));
+                            .or(() -> LibraryDocs.find(element, resolved.task().getElements()));
             var doc = entry.map(DocIndex.Entry::doc).orElse("");
             if (element instanceof TypeElement) {
                 var kind = element.getKind().toString().toLowerCase(Locale.ROOT);
                 return new Completion(name, kind, Call.NONE, doc);
             }
             if (!(element instanceof ExecutableElement method)) {
-                return new Completion(name, words(element.asType()), Call.NONE, doc);
+                return new Completion(name, displayName(element.asType()), Call.NONE, doc);
             }
             var names =
                     entry.map(DocIndex.Entry::parameters).orElseGet(() -> compiledNames(method));
-            var signature = signature(method, in);
+            var signature = signature(method, receiver);
             var parameters = new StringJoiner(", ", "(", ") ");
             for (int i = 0; i < names.size(); i++) {
-                var type = words(signature.getParameterTypes().get(i));
+                var type = displayName(signature.getParameterTypes().get(i));
                 if (method.isVarArgs() && i == names.size() - 1) {
                     type = type.replaceFirst("\\[]$", "...");
                 }
@@ -247,7 +255,7 @@ public record Completion(String name, String detail, Call call, String doc) {
             }
             return new Completion(
                     name,
-                    parameters + words(signature.getReturnType()),
+                    parameters + displayName(signature.getReturnType()),
                     names.isEmpty() ? Call.WITHOUT_ARGUMENTS : Call.WITH_ARGUMENTS,
                     doc);
         }
@@ -260,33 +268,35 @@ public record Completion(String name, String detail, Call call, String doc) {
                     .toList();
         }
 
-        /// Returns the method's type, with the type arguments of `in` substituted.
-        private ExecutableType signature(ExecutableElement method, @Nullable DeclaredType in) {
-            if (in != null && !method.getModifiers().contains(Modifier.STATIC)) {
-                var seen = checked.task().getTypes().asMemberOf(in, method);
-                if (seen.getKind() == TypeKind.EXECUTABLE) {
-                    return (ExecutableType) seen;
+        /// Returns the method's type, with the type arguments of `receiver` substituted.
+        private ExecutableType signature(
+                ExecutableElement method, @Nullable DeclaredType receiver) {
+            if (receiver != null && !method.getModifiers().contains(Modifier.STATIC)) {
+                var substituted = resolved.task().getTypes().asMemberOf(receiver, method);
+                if (substituted.getKind() == TypeKind.EXECUTABLE) {
+                    return (ExecutableType) substituted;
                 }
             }
             return (ExecutableType) method.asType();
         }
 
-        private static String words(TypeMirror type) {
+        private static String displayName(TypeMirror type) {
             return PACKAGE.matcher(type.toString()).replaceAll("");
         }
     }
 
     /// Finds the syntax node of the identifier being completed.
-    private static final class Place extends TreePathScanner<@Nullable TreePath, @Nullable Void> {
+    private static final class MarkerFinder
+            extends TreePathScanner<@Nullable TreePath, @Nullable Void> {
 
         @Override
         public @Nullable TreePath visitIdentifier(IdentifierTree tree, @Nullable Void none) {
-            return tree.getName().contentEquals(HERE) ? getCurrentPath() : null;
+            return tree.getName().contentEquals(CARET_MARKER) ? getCurrentPath() : null;
         }
 
         @Override
         public @Nullable TreePath visitMemberSelect(MemberSelectTree tree, @Nullable Void none) {
-            return tree.getIdentifier().contentEquals(HERE)
+            return tree.getIdentifier().contentEquals(CARET_MARKER)
                     ? getCurrentPath()
                     : super.visitMemberSelect(tree, null);
         }
@@ -294,7 +304,7 @@ public record Completion(String name, String detail, Call call, String doc) {
         @Override
         public @Nullable TreePath visitMemberReference(
                 MemberReferenceTree tree, @Nullable Void none) {
-            return tree.getName().contentEquals(HERE)
+            return tree.getName().contentEquals(CARET_MARKER)
                     ? getCurrentPath()
                     : super.visitMemberReference(tree, null);
         }

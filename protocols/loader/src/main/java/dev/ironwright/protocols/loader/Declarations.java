@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
 /// whether dependent files must be recompiled.
 final class Declarations {
 
-    /// Only the code around them names them.
+    /// Matches local and anonymous classes, which other files cannot refer to.
     private static final Pattern LOCAL = Pattern.compile(".*\\$\\d.*");
 
-    private static final ClassFile COMPARED =
+    private static final ClassFile CLASS_FILES =
             ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
 
     private Declarations() {}
@@ -38,23 +38,25 @@ final class Declarations {
 
     private static Map<String, ByteBuffer> of(Map<String, byte[]> classes) {
         var named = Maps.filterKeys(classes, name -> !LOCAL.matcher(name).matches());
-        return Map.copyOf(Maps.transformValues(named, code -> ByteBuffer.wrap(declared(code))));
+        return Map.copyOf(
+                Maps.transformValues(named, code -> ByteBuffer.wrap(declarationsOnly(code))));
     }
 
-    private static byte[] declared(byte[] code) {
-        var type = COMPARED.parse(code);
-        ClassTransform transform = (builder, element) -> keep(type, builder, element);
-        return COMPARED.transformClass(type, transform);
+    private static byte[] declarationsOnly(byte[] code) {
+        var type = CLASS_FILES.parse(code);
+        ClassTransform transform = (builder, element) -> copyDeclaration(type, builder, element);
+        return CLASS_FILES.transformClass(type, transform);
     }
 
-    private static void keep(ClassModel type, ClassBuilder builder, ClassElement element) {
+    private static void copyDeclaration(
+            ClassModel type, ClassBuilder builder, ClassElement element) {
         switch (element) {
-            case MethodModel method when isHidden(method.flags().flagsMask()) -> {}
+            case MethodModel method when isPrivateOrSynthetic(method.flags().flagsMask()) -> {}
             case MethodModel method ->
                     builder.transformMethod(
                             method, MethodTransform.dropping(CodeModel.class::isInstance));
-            case FieldModel field when isHidden(field.flags().flagsMask()) -> {}
-            // Lists what the code names, too: only what a class says of itself is declared.
+            case FieldModel field when isPrivateOrSynthetic(field.flags().flagsMask()) -> {}
+            // The attribute also lists classes that method bodies use. Keep only this class.
             case InnerClassesAttribute inner ->
                     builder.with(
                             InnerClassesAttribute.of(
@@ -67,7 +69,7 @@ final class Declarations {
         }
     }
 
-    private static boolean isHidden(int flags) {
+    private static boolean isPrivateOrSynthetic(int flags) {
         return (flags & (ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC)) != 0;
     }
 }

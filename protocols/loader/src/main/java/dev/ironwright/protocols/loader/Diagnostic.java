@@ -8,14 +8,13 @@ package dev.ironwright.protocols.loader;
 /// @param sourceLine the text of the line, or empty
 public record Diagnostic(String file, int line, int column, String message, String sourceLine) {
 
-    /// About a whole file.
-    /// For internal use; this member is not public API.
+    /// Creates a diagnostic for a whole file. For internal use; this member is not public API.
     public static Diagnostic of(String file, String message) {
         return new Diagnostic(file, 0, 0, message, "");
     }
 
-    /// About a line of a file.
-    /// For internal use; this member is not public API.
+    /// Creates a diagnostic for a line of a file. For internal use; this member is not public
+    /// API.
     public static Diagnostic of(SourceFile file, int line, int column, String message) {
         return new Diagnostic(file.name(), line, column, message, file.line(line));
     }
@@ -24,26 +23,27 @@ public record Diagnostic(String file, int line, int column, String message, Stri
     /// further lines when it has some.
     public String render() {
         var first = message.lines().findFirst().orElse("");
-        var text = new StringBuilder(place()).append(": ").append(first);
+        var text = new StringBuilder(location()).append(": ").append(first);
         if (!sourceLine.isEmpty()) {
             text.append('\n').append(sourceLine);
             if (column > 0) {
-                text.append('\n').append(indent()).append('^');
+                text.append('\n').append(caretIndent()).append('^');
             }
         }
         message.lines().skip(1).forEach(line -> text.append('\n').append(line));
         return text.toString();
     }
 
-    private String place() {
+    private String location() {
         if (line == 0) {
             return file;
         }
         return column == 0 ? file + ":" + line : file + ":" + line + ":" + column;
     }
 
-    /// Blanks up to the caret; tabs stay tabs, so that the caret stands right at any tab width.
-    private String indent() {
+    /// Returns the whitespace before the caret. Tabs are preserved, so that the caret is
+    /// aligned at any tab width.
+    private String caretIndent() {
         return sourceLine
                 .substring(0, Math.min(column - 1, sourceLine.length()))
                 .replaceAll("[^\t]", " ");

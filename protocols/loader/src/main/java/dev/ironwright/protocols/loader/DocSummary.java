@@ -45,22 +45,22 @@ record DocSummary(String paragraph, Map<String, String> parameters) {
     /// Returns the paragraph, followed by one line for each parameter.
     String text() {
         var text = new StringBuilder(paragraph);
-        parameters.forEach((name, about) -> text.append("\n" + name + ": " + about));
+        parameters.forEach((name, description) -> text.append("\n" + name + ": " + description));
         return text.toString().strip();
     }
 
     private static String paragraph(List<? extends DocTree> parts, DocTrees trees) {
         return PARAGRAPH_BREAK
-                .split(plain(parts, trees).strip(), 2)[0]
+                .split(plainText(parts, trees).strip(), 2)[0]
                 .replaceAll("\\s+", " ")
                 .strip();
     }
 
-    private static String plain(List<? extends DocTree> parts, DocTrees trees) {
-        return parts.stream().map(part -> plain(part, trees)).collect(Collectors.joining());
+    private static String plainText(List<? extends DocTree> parts, DocTrees trees) {
+        return parts.stream().map(part -> plainText(part, trees)).collect(Collectors.joining());
     }
 
-    private static String plain(DocTree part, DocTrees trees) {
+    private static String plainText(DocTree part, DocTrees trees) {
         return switch (part) {
             case TextTree text -> text.getBody();
             case RawTextTree markdown -> markdown.getContent().replace("`", "");
@@ -68,8 +68,8 @@ record DocSummary(String paragraph, Map<String, String> parameters) {
             case EntityTree entity -> Objects.requireNonNullElse(trees.getCharacters(entity), "");
             case LinkTree link when link.getLabel().isEmpty() ->
                     String.valueOf(link.getReference()).replaceFirst("^#", "").replace('#', '.');
-            case LinkTree link -> plain(link.getLabel(), trees);
-            case ReturnTree result -> "Returns " + plain(result.getDescription(), trees) + ".";
+            case LinkTree link -> plainText(link.getLabel(), trees);
+            case ReturnTree result -> "Returns " + plainText(result.getDescription(), trees) + ".";
             case StartElementTree tag when tag.getName().toString().matches("(?i)p|pre|ul|ol") ->
                     "\n\n";
             default -> "";

@@ -81,7 +81,7 @@ public final class ExactArithmetic {
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
         var ordered = StableCollections.in(classFile, file);
         var type = file.parse(ordered);
-        return type.methods().stream().anyMatch(ExactArithmetic::calculates)
+        return type.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
                 ? file.transformClass(type, transform())
                 : ordered;
     }
@@ -95,13 +95,13 @@ public final class ExactArithmetic {
             try (var classes = new URLClassLoader(root, ExactArithmetic.class.getClassLoader());
                     var files = Files.walk(Path.of(folder))) {
                 for (var path : files.filter(it -> it.toString().endsWith(".class")).toList()) {
-                    replace(path, classes);
+                    rewriteFile(path, classes);
                 }
             }
         }
     }
 
-    private static void replace(Path path, ClassLoader classes) throws IOException {
+    private static void rewriteFile(Path path, ClassLoader classes) throws IOException {
         var name = path.getFileName().toString();
         var compiled = path.resolveSibling(name.replaceFirst("class$", "compiled"));
         var before = Files.readAllBytes(path);
@@ -120,12 +120,12 @@ public final class ExactArithmetic {
 
     private static ClassTransform transform() {
         return (builder, element) -> {
-            if (element instanceof MethodModel method && calculates(method)) {
+            if (element instanceof MethodModel method && needsOverflowChecks(method)) {
                 builder.transformMethod(
                         method,
                         (methodBuilder, part) -> {
                             if (part instanceof CodeModel code) {
-                                methodBuilder.withCode(to -> rewrite(code, to));
+                                methodBuilder.withCode(out -> rewrite(code, out));
                             } else {
                                 methodBuilder.with(part);
                             }
@@ -136,7 +136,7 @@ public final class ExactArithmetic {
         };
     }
 
-    private static boolean calculates(MethodModel method) {
+    private static boolean needsOverflowChecks(MethodModel method) {
         var name = method.methodName().stringValue();
         return !name.equals("hashCode")
                 && !name.startsWith(LAMBDA_OF_HASH_CODE)
@@ -156,48 +156,49 @@ public final class ExactArithmetic {
         };
     }
 
-    private static void rewrite(CodeModel code, CodeBuilder to) {
+    private static void rewrite(CodeModel code, CodeBuilder out) {
         var wrapping = new WrapAround(code);
         int index = 0;
         for (var element : code) {
-            if (!(element instanceof Instruction) || wrapping.isMeantAt(index)) {
-                to.with(element);
+            if (!(element instanceof Instruction) || wrapping.isAllowedAt(index)) {
+                out.with(element);
             } else {
-                write(element, to);
+                writeExact(element, out);
             }
             index++;
         }
     }
 
-    private static void write(CodeElement element, CodeBuilder to) {
+    private static void writeExact(CodeElement element, CodeBuilder out) {
         switch (element) {
             case IncrementInstruction it ->
-                    to.iload(it.slot())
+                    out.iload(it.slot())
                             .loadConstant(it.constant())
                             .invokestatic(
                                     MATH, "addExact", MethodTypeDesc.of(CD_int, CD_int, CD_int))
                             .istore(it.slot());
-            case OperatorInstruction it when OPERATIONS.containsKey(it.opcode()) -> operate(it, to);
+            case OperatorInstruction it when OPERATIONS.containsKey(it.opcode()) ->
+                    writeExactOperator(it, out);
             case ConvertInstruction it when CASTS.containsKey(it.opcode()) ->
-                    to.invokestatic(
+                    out.invokestatic(
                             EXACT,
                             CASTS.get(it.opcode()),
                             MethodTypeDesc.of(
                                     it.toType().upperBound(), it.fromType().upperBound()));
             case InvokeInstruction it ->
                     ExactCallRewriter.of(it)
-                            .ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
+                            .ifPresentOrElse(call -> call.accept(out), () -> out.with(it));
             case InvokeDynamicInstruction it ->
                     ExactCallRewriter.of(it)
-                            .ifPresentOrElse(call -> call.accept(to), () -> to.with(it));
-            default -> to.with(element);
+                            .ifPresentOrElse(call -> call.accept(out), () -> out.with(it));
+            default -> out.with(element);
         }
     }
 
-    private static void operate(OperatorInstruction it, CodeBuilder to) {
+    private static void writeExactOperator(OperatorInstruction it, CodeBuilder out) {
         var type = it.typeKind().upperBound().equals(CD_long) ? CD_long : CD_int;
         var isUnary = it.opcode() == Opcode.INEG || it.opcode() == Opcode.LNEG;
-        to.invokestatic(
+        out.invokestatic(
                 MATH,
                 OPERATIONS.get(it.opcode()),
                 isUnary ? MethodTypeDesc.of(type, type) : MethodTypeDesc.of(type, type, type));

@@ -18,48 +18,51 @@ import javax.tools.JavaFileObject;
 
 /// Compiles a Java expression into a function class nested in the protocol class.
 ///
-/// @param home the enclosing class, which provides the expression's scope
+/// @param enclosingType the enclosing class, which provides the expression's scope
 /// @param sources all source files of the model
-/// @param besides additional class path entries
-record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path> besides) {
+/// @param extraClassPath additional class path entries
+record ExpressionCompiler(
+        DeclaredType enclosingType, List<SourceFile> sources, List<Path> extraClassPath) {
 
-    private static final String NAME = "Expression__";
+    private static final String WRAPPER_NAME = "Expression__";
 
     private static final List<String> OPTIONS = List.of("-proc:none", "-nowarn");
 
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
-    /// What the compiler says of a private component that belongs to another file.
-    private static final String PRIVATE = "compiler.err.report.access";
+    /// The javac error code for access to a private member.
+    private static final String PRIVATE_ACCESS_ERROR = "compiler.err.report.access";
 
     /// The class file of a `Function<List<?>, ?>`.
     byte[] compile(String expression, Map<String, String> variables) {
-        var text = home.in().file().text();
-        int end = end(text);
-        var head = text.substring(0, end) + head(variables);
+        var text = enclosingType.in().file().text();
+        int end = closingBraceOffset(text);
+        var head = text.substring(0, end) + wrapperPrefix(variables);
         var tail = "\n; } }" + text.substring(end);
-        var written = expression;
+        var rewritten = expression;
         while (true) {
-            var file = new SourceFile(home.in().file().name(), head + written + tail);
+            var file = new SourceFile(enclosingType.in().file().name(), head + rewritten + tail);
             var result = compile(file);
             if (result.succeeded()) {
-                check(file, head.length());
-                return only(result.classes());
+                rejectImpureCalls(file, head.length());
+                return expressionClass(result.classes());
             }
-            var error = first(result.messages());
-            int place = Math.toIntExact(error.getEndPosition()) - head.length();
-            if (!error.getCode().equals(PRIVATE) || place <= 0 || place > written.length()) {
-                throw new LoadException(words(error));
+            var error = firstError(result.messages());
+            int errorEnd = Math.toIntExact(error.getEndPosition()) - head.length();
+            if (!error.getCode().equals(PRIVATE_ACCESS_ERROR)
+                    || errorEnd <= 0
+                    || errorEnd > rewritten.length()) {
+                throw new LoadException(messageOf(error));
             }
             // Only the file that declares a record reads its fields by name; others call the
             // accessor.
-            written = written.substring(0, place) + "()" + written.substring(place);
+            rewritten = rewritten.substring(0, errorEnd) + "()" + rewritten.substring(errorEnd);
         }
     }
 
-    private String head(Map<String, String> variables) {
+    private String wrapperPrefix(Map<String, String> variables) {
         var head = new StringBuilder();
-        head.append("static final class ").append(NAME);
+        head.append("static final class ").append(WRAPPER_NAME);
         head.append(" implements java.util.function.Function<java.util.List<?>, Object> {");
         head.append(" @Override @SuppressWarnings(\"unchecked\")");
         head.append(" public Object apply(java.util.List<?> values__) {");
@@ -75,14 +78,14 @@ record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path
     private MemoryCompiler.Result compile(SourceFile changed) {
         var all = new ArrayList<SourceFile>();
         all.add(changed);
-        sources.stream().filter(file -> !file.equals(home.in().file())).forEach(all::add);
+        sources.stream().filter(file -> !file.equals(enclosingType.in().file())).forEach(all::add);
         var classPath = new ArrayList<>(ClassPath.ofModels());
-        classPath.addAll(besides);
+        classPath.addAll(extraClassPath);
         return new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY).compile(all);
     }
 
-    /// Refuses what a step must not use either.
-    private void check(SourceFile changed, int from) {
+    /// Throws a [LoadException] if the expression uses a clock, randomness, threads or I/O.
+    private void rejectImpureCalls(SourceFile changed, int from) {
         var before = LINE_END.matcher(changed.text().substring(0, from)).results().count();
         var parsed = ParsedFile.of(changed);
         ImpureCalls.in(parsed, new TypeNames(parsed, MemoryCompiler.class.getClassLoader()))
@@ -94,10 +97,10 @@ record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path
                 });
     }
 
-    private static byte[] only(Map<String, byte[]> classes) {
+    private static byte[] expressionClass(Map<String, byte[]> classes) {
         var own =
                 classes.entrySet().stream()
-                        .filter(each -> each.getKey().contains("$" + NAME))
+                        .filter(each -> each.getKey().contains("$" + WRAPPER_NAME))
                         .map(Map.Entry::getValue)
                         .toList();
         if (own.size() != 1) {
@@ -106,7 +109,7 @@ record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path
         return own.getFirst();
     }
 
-    private static Diagnostic<? extends JavaFileObject> first(
+    private static Diagnostic<? extends JavaFileObject> firstError(
             List<Diagnostic<? extends JavaFileObject>> messages) {
         return messages.stream()
                 .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)
@@ -114,19 +117,20 @@ record ExpressionCompiler(DeclaredType home, List<SourceFile> sources, List<Path
                 .orElseThrow();
     }
 
-    /// The compiler's message without the line about the class around the expression.
-    private static String words(Diagnostic<? extends JavaFileObject> error) {
+    /// Returns the compiler's message, without the line that names the generated wrapper
+    /// class.
+    private static String messageOf(Diagnostic<? extends JavaFileObject> error) {
         var lines = error.getMessage(Locale.ENGLISH).lines().map(String::strip);
         return String.join(
                 "\n",
-                lines.filter(line -> !line.startsWith("location:") || !line.contains(NAME))
+                lines.filter(line -> !line.startsWith("location:") || !line.contains(WRAPPER_NAME))
                         .map(line -> line.replaceAll("\\s+", " "))
                         .toList());
     }
 
-    /// Where the brace stands that closes the class.
-    private int end(String text) {
-        var brace = home.tree().getEnd().orElseThrow();
+    /// Returns the offset of the closing brace of the enclosing class.
+    private int closingBraceOffset(String text) {
+        var brace = enclosingType.tree().getEnd().orElseThrow();
         var lines = LINE_END.matcher(text);
         int start = 0;
         for (int line = 1; line < brace.line && lines.find(); line++) {

@@ -30,7 +30,7 @@ public final class Library {
                     .orElse("");
         }
 
-        /// Its seeded bugs and its configurations, by name.
+        /// Returns the protocol's seeded bugs and configurations, sorted by name.
         public List<Variant> variants() {
             return files().variants().stream()
                     .map(VariantPatch::read)
@@ -38,7 +38,7 @@ public final class Library {
                     .toList();
         }
 
-        /// Its named scenarios, as text, by the names of their files.
+        /// Returns the protocol's scenario files, sorted by name.
         public List<SourceFile> scenarios() {
             return files().scenarios();
         }

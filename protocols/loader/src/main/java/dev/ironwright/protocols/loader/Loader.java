@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// precompiled and are not scanned, so that they load quickly.
 public final class Loader {
 
-    private static final String UNSCANNED =
+    private static final String NO_SOURCES_WARNING =
             "the jar was not scanned for clocks, randomness, input and output because"
                     + " it contains no sources. Add the .java files to the jar.";
 
@@ -59,24 +59,27 @@ public final class Loader {
         var libraries = Libraries.ofUser(classPath);
         return switch (ModelName.of(spec, Library.builtIn())) {
             case ModelName.BuiltIn(var entry, var variant) ->
-                    variant.map(name -> variantOf(entry, name))
-                            .orElseGet(() -> builtIn(entry, Optional.empty()));
+                    variant.map(name -> loadBuiltInVariant(entry, name))
+                            .orElseGet(() -> loadBuiltIn(entry, Optional.empty()));
             case ModelName.JavaFile(var path, var variant) ->
-                    inspected(javaFile(path, variant, libraries));
+                    scanAndLoad(compileJavaFile(path, variant, libraries));
             case ModelName.Folder(var path, var variant) ->
-                    inspected(
+                    scanAndLoad(
                             CompiledModel.inProject(
                                     path.toString(),
                                     SourceReader.sources(path),
                                     libraries,
                                     patch(path, variant)));
-            case ModelName.JarFile(var path) -> jar(path, libraries);
+            case ModelName.JarFile(var path) -> loadJar(path, libraries);
         };
     }
 
-    /// @param suffix a variant, or one of several protocols in the file
-    private static CompiledModel javaFile(Path path, Optional<String> suffix, Libraries libraries) {
-        var variant = variant(path, suffix);
+    /// Compiles the model in a Java file, together with the project files that belong to it.
+    ///
+    /// @param suffix the name of a variant, or of one of several protocols in the file
+    private static CompiledModel compileJavaFile(
+            Path path, Optional<String> suffix, Libraries libraries) {
+        var variant = variantSuffix(path, suffix);
         var where = variant.equals(suffix) ? path.toString() : suffix.orElseThrow() + ".java";
         var compiled =
                 CompiledModel.inProject(
@@ -90,8 +93,9 @@ public final class Loader {
         return compiled;
     }
 
-    /// The suffix of a Java file's spec, unless it selects a protocol.
-    private static Optional<String> variant(Path path, Optional<String> suffix) {
+    /// Returns the text after the colon in a model name if it names a variant, and empty if it
+    /// names a class in the file.
+    private static Optional<String> variantSuffix(Path path, Optional<String> suffix) {
         return suffix.filter(name ->
                 SourceReader.variants(path).stream()
                                 .anyMatch(file -> file.name().endsWith("." + name + ".variant"))
@@ -125,7 +129,7 @@ public final class Loader {
                         .filter(each -> !each.getPackageName().equals(type.getPackageName()))
                         .map(Class::getName)
                         .collect(Collectors.toSet());
-        return inspected(compiled.withHelpers(helpers));
+        return scanAndLoad(compiled.withHelpers(helpers));
     }
 
     /// Compiles and loads the model in these sources, for an editor.
@@ -136,7 +140,7 @@ public final class Loader {
         if (sources.isEmpty()) {
             throw new LoadException("there are no source files to compile; pass at least one");
         }
-        return inspected(
+        return scanAndLoad(
                 CompiledModel.of(
                         sources.getFirst().name(),
                         sources,
@@ -155,7 +159,7 @@ public final class Loader {
     ///
     /// @param classes a folder with the providers' classes and `META-INF/services`
     public static Loaded extended(Loaded loaded, Path classes) throws IOException {
-        // Its classes are loaded for as long as the model is used.
+        // The loader stays open, because it loads classes for as long as the model is used.
         var model = new ExtendedClassLoader(loaded.model().type(), classes).model(loaded.model());
         return new Loaded(
                 loaded.name(), model, loaded.sources(), loaded.variant(), loaded.warnings());
@@ -168,14 +172,14 @@ public final class Loader {
         return Sources.of(
                 switch (ModelName.of(spec, Library.builtIn())) {
                     case ModelName.BuiltIn(var entry, var variant) ->
-                            variant.map(name -> patch(entry, name).applyTo(texts(entry)))
+                            variant.map(name -> patch(entry, name).applyTo(requireSources(entry)))
                                     .orElseGet(() -> entry.files().sources());
                     case ModelName.JavaFile(var path, var variant) ->
-                            files(
+                            modelSources(
                                     List.of(SourceReader.read(path)),
-                                    patch(path, variant(path, variant)));
+                                    patch(path, variantSuffix(path, variant)));
                     case ModelName.Folder(var path, var variant) ->
-                            files(SourceReader.sources(path), patch(path, variant));
+                            modelSources(SourceReader.sources(path), patch(path, variant));
                     case ModelName.JarFile(var path) -> Jar.read(path).sources();
                 });
     }
@@ -197,7 +201,7 @@ public final class Loader {
                 .toList();
     }
 
-    private static Loaded builtIn(Library.Entry entry, Optional<Variant> configuration) {
+    private static Loaded loadBuiltIn(Library.Entry entry, Optional<Variant> configuration) {
         var sources = new Sources(() -> entry.files().sources());
         var model = Model.of(entry.type());
         return new Loaded(
@@ -208,22 +212,22 @@ public final class Loader {
                 List.of());
     }
 
-    private static Loaded variantOf(Library.Entry entry, String name) {
+    private static Loaded loadBuiltInVariant(Library.Entry entry, String name) {
         var patch = patch(entry, name);
         if (patch.variant().isConfiguration()) {
-            return builtIn(entry, Optional.of(patch.variant()));
+            return loadBuiltIn(entry, Optional.of(patch.variant()));
         }
-        var besides = ClassPath.placeOf(entry.type()).stream().toList();
-        var texts = texts(entry);
-        return inspected(
+        var ownClassPath = ClassPath.placeOf(entry.type()).stream().toList();
+        var texts = requireSources(entry);
+        return scanAndLoad(
                 CompiledModel.of(
                         texts.getFirst().name(),
                         texts,
-                        Libraries.ofProcess(besides),
+                        Libraries.ofProcess(ownClassPath),
                         Optional.of(patch)));
     }
 
-    private static List<SourceFile> texts(Library.Entry entry) {
+    private static List<SourceFile> requireSources(Library.Entry entry) {
         var sources = entry.files().sources();
         if (sources.isEmpty()) {
             throw new LoadException(
@@ -238,7 +242,8 @@ public final class Loader {
         return VariantPatch.named(name, entry.name(), entry.files().variants());
     }
 
-    private static List<SourceFile> files(List<SourceFile> given, Optional<VariantPatch> patch) {
+    private static List<SourceFile> modelSources(
+            List<SourceFile> given, Optional<VariantPatch> patch) {
         return new ModelFiles(given, Libraries.ofUser(List.of())).sources(patch);
     }
 
@@ -247,18 +252,18 @@ public final class Loader {
                 name -> VariantPatch.named(name, path.toString(), SourceReader.variants(path)));
     }
 
-    private static Loaded jar(Path path, Libraries libraries) {
+    private static Loaded loadJar(Path path, Libraries libraries) {
         var jar = Jar.read(path);
         var warnings =
                 jar.sources().isEmpty()
-                        ? List.of(Diagnostic.of(path.toString(), UNSCANNED))
+                        ? List.of(Diagnostic.of(path.toString(), NO_SOURCES_WARNING))
                         : List.<Diagnostic>of();
         var classes = ModelClasses.ofJar(jar.classes(), path.toString(), libraries.added());
-        return inspected(
+        return scanAndLoad(
                 new CompiledModel(jar.sources(), classes, warnings, Optional.empty(), Set.of()));
     }
 
-    static Loaded inspected(CompiledModel compiled) {
+    static Loaded scanAndLoad(CompiledModel compiled) {
         var sources = Sources.of(compiled.sources());
         var variant = compiled.variant();
         var scan = scan(compiled.classes(), sources);
@@ -273,10 +278,10 @@ public final class Loader {
             }
         }
         if (!errors.isEmpty()) {
-            throw together(errors);
+            throw combinedException(errors);
         }
-        var written = compiled.classes().model();
-        var model = variant.map(v -> written.aiming(v.goals())).orElse(written);
+        var declared = compiled.classes().model();
+        var model = variant.map(v -> declared.aiming(v.goals())).orElse(declared);
         var name = model.name() + variant.map(v -> ":" + v.name()).orElse("");
         return new Loaded(name, model, sources, variant, warnings);
     }
@@ -302,8 +307,9 @@ public final class Loader {
         }
     }
 
-    /// The exception that names the first mistake and carries the others.
-    private static MistakeException together(List<Mistake> mistakes) {
+    /// Returns an exception for the first error, with the other errors as suppressed
+    /// exceptions.
+    private static MistakeException combinedException(List<Mistake> mistakes) {
         var thrown = mistakes.getFirst().asException();
         mistakes.stream().skip(1).map(Mistake::asException).forEach(thrown::addSuppressed);
         return thrown;

@@ -77,15 +77,16 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return compile(sources, sources, compiled);
     }
 
-    /// Compiles some of a model's files. The others are there as classes, which come before those of
-    /// libraries.
+    /// Compiles only `toCompile` of a model's files. The other files are provided as classes, which
+    /// take precedence over libraries.
     ///
-    /// @param compiled by binary name
-    Result compile(List<SourceFile> sources, List<SourceFile> some, Map<String, byte[]> compiled) {
+    /// @param compiled the provided classes, by binary name
+    Result compile(
+            List<SourceFile> sources, List<SourceFile> toCompile, Map<String, byte[]> compiled) {
         var messages = new DiagnosticCollector<JavaFileObject>();
         var output = new StringWriter();
-        try (var files = files(messages, compiled)) {
-            boolean succeeded = task(sources, some, files, messages, output).call();
+        try (var files = fileManager(messages, compiled)) {
+            boolean succeeded = task(sources, toCompile, files, messages, output).call();
             return new Result(
                     succeeded,
                     succeeded ? files.classes() : Map.of(),
@@ -100,7 +101,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
     /// Passes an unstarted compiler task for these files to `reader`, and returns its result.
     public <T> T read(List<SourceFile> sources, Function<JavaCompiler.CompilationTask, T> reader) {
         var messages = new DiagnosticCollector<JavaFileObject>();
-        try (var files = files(messages, Map.of())) {
+        try (var files = fileManager(messages, Map.of())) {
             return reader.apply(task(sources, sources, files, messages, new StringWriter()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -112,7 +113,8 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return file instanceof Source source ? Optional.of(source.file) : Optional.empty();
     }
 
-    private Files files(DiagnosticCollector<JavaFileObject> messages, Map<String, byte[]> compiled)
+    private Files fileManager(
+            DiagnosticCollector<JavaFileObject> messages, Map<String, byte[]> compiled)
             throws IOException {
         var standard =
                 compiler().getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8);
@@ -124,13 +126,13 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
     private JavaCompiler.CompilationTask task(
             List<SourceFile> sources,
-            List<SourceFile> some,
+            List<SourceFile> toCompile,
             Files files,
             DiagnosticCollector<JavaFileObject> messages,
             StringWriter output) {
         var units =
                 IntStream.range(0, sources.size())
-                        .filter(i -> some.contains(sources.get(i)))
+                        .filter(i -> toCompile.contains(sources.get(i)))
                         .mapToObj(i -> new Source(i, sources.get(i), names))
                         .toList();
         return compiler().getTask(output, files, messages, options, null, units);
@@ -154,13 +156,14 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
         /// @param number tells files of the same name apart
         Source(int number, SourceFile file, Names names) {
-            super(place(number, file), Kind.SOURCE);
+            super(sourceUri(number, file), Kind.SOURCE);
             this.file = file;
             this.names = names;
         }
 
-        /// It ends in the file's name, which stack traces show.
-        private static URI place(int number, SourceFile file) {
+        /// Returns a unique URI for a source. It ends with the file name, which stack traces
+        /// show.
+        private static URI sourceUri(int number, SourceFile file) {
             try {
                 return new URI("memory", null, "/" + number + "/" + file.simpleName(), null);
             } catch (URISyntaxException e) {
@@ -168,7 +171,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
             }
         }
 
-        /// Asked about `package-info` too, which says something else.
+        /// Returns false for `package-info` and `module-info`, which javac also queries.
         @Override
         public boolean isNameCompatible(String simpleName, Kind kind) {
             if (kind != Kind.SOURCE) {
@@ -235,13 +238,13 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
                 Set<JavaFileObject.Kind> kinds,
                 boolean recurse)
                 throws IOException {
-            var there = super.list(location, packageName, kinds, recurse);
+            var onClassPath = super.list(location, packageName, kinds, recurse);
             var known = byPackage.getOrDefault(packageName, List.of());
             if (location != StandardLocation.CLASS_PATH || known.isEmpty()) {
-                return there;
+                return onClassPath;
             }
             var all = new ArrayList<>(known);
-            for (var file : there) {
+            for (var file : onClassPath) {
                 if (!compiled.containsKey(inferBinaryName(location, file))) {
                     all.add(file);
                 }

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 final class ModelFiles {
 
     private static final Set<String> PROTOCOLS = Set.of("Protocol", "Specification");
-    private static final Set<String> ACTIONS = kinds(Action.class);
+    private static final Set<String> ACTIONS = simpleNames(Action.class);
     private static final Set<String> PARTS =
-            kinds(
+            simpleNames(
                     Action.class,
                     Claim.class,
                     Conjunction.class,
@@ -40,7 +40,7 @@ final class ModelFiles {
                     Picture.class);
 
     /// Components that identify a claim even if the name of its interface is misspelled.
-    private static final Set<String> VIEWS = Set.of("At", "Hosts", "Packets", "Change");
+    private static final Set<String> STATE_COMPONENTS = Set.of("At", "Hosts", "Packets", "Change");
 
     private final SourceTree tree;
     private final SourceOutline main;
@@ -83,11 +83,11 @@ final class ModelFiles {
                 : candidate && protocols.stream().allMatch(this::isSelected);
     }
 
-    private static Set<String> kinds(Class<?>... types) {
+    private static Set<String> simpleNames(Class<?>... types) {
         return Arrays.stream(types)
                 .flatMap(type ->
                         type.isSealed()
-                                ? kinds(type.getPermittedSubclasses()).stream()
+                                ? simpleNames(type.getPermittedSubclasses()).stream()
                                 : Stream.of(type.getSimpleName()))
                 .collect(Collectors.toSet());
     }
@@ -115,7 +115,7 @@ final class ModelFiles {
     /// of the protocol's package or a file with actions or claims.
     boolean isHelper(SourceFile source) {
         return !tree.isGiven(source)
-                && reach(tree.outline(source)).stream()
+                && transitiveReferences(tree.outline(source)).stream()
                         .noneMatch(file ->
                                 file.packageName().equals(main.packageName())
                                         || tree.siblings().contains(file)
@@ -145,20 +145,23 @@ final class ModelFiles {
                 || file.types().stream()
                         .anyMatch(type ->
                                 (!type.supertypes().isEmpty() || file.names().contains("holds"))
-                                        && !Collections.disjoint(type.components(), VIEWS))
+                                        && !Collections.disjoint(
+                                                type.components(), STATE_COMPONENTS))
                 || mayHideParts(file);
     }
 
-    /// After a syntax error, the declarations in the outline cannot be trusted.
+    /// Returns true if an unselected file has a syntax error and mentions an action, claim or
+    /// picture type. Its outline is then unreliable, and may miss such a declaration.
     private boolean mayHideParts(SourceOutline file) {
         boolean namesPart =
                 file.names().stream()
                         .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                        .anyMatch(name -> PARTS.contains(name) || VIEWS.contains(name));
+                        .anyMatch(name -> PARTS.contains(name) || STATE_COMPONENTS.contains(name));
         return namesPart && !isSelected(file) && SourcePath.hasSyntaxError(file.file());
     }
 
-    /// Whether a top-level record in the file ranges over this model's states.
+    /// Returns true if the file has a top-level action, claim or picture with a component type
+    /// from the protocol's file.
     private boolean hasTopLevelClaim(SourceOutline file) {
         return file.types().stream()
                 .filter(type -> type.topLevel() && !Collections.disjoint(type.supertypes(), PARTS))
@@ -167,26 +170,31 @@ final class ModelFiles {
                 .anyMatch(main::equals);
     }
 
-    /// Repeats because a claim may be about a message that only an added action sends.
+    /// Selects the candidate files that belong to the model, and their dependencies. Repeats
+    /// until nothing is added, because a claim may refer to a message that only an added
+    /// action sends.
     private void addParts(List<SourceOutline> candidates) {
         while (true) {
             var found =
-                    candidates.stream().filter(file -> !isSelected(file) && belongs(file)).toList();
+                    candidates.stream()
+                            .filter(file -> !isSelected(file) && belongsToModel(file))
+                            .toList();
             if (found.isEmpty()) {
                 return;
             }
             candidates.removeAll(found);
             var files = new ArrayList<>(selected);
             for (var file : found) {
-                exclusion(file)
-                        .ifPresentOrElse(why -> warn(file, why), () -> files.add(file.file()));
+                exclusionReason(file)
+                        .ifPresentOrElse(
+                                reason -> warn(file, reason), () -> files.add(file.file()));
             }
             selected = SourcePath.withDependencies(files, tree, libraries);
         }
     }
 
-    private boolean belongs(SourceOutline file) {
-        var reached = reach(file);
+    private boolean belongsToModel(SourceOutline file) {
+        var reached = transitiveReferences(file);
         if (reached.stream().noneMatch(this::isSelected)) {
             return false;
         }
@@ -200,11 +208,12 @@ final class ModelFiles {
                 .noneMatch(other -> belongsTo(other, file, reached));
     }
 
-    /// Whether a file that uses types of this model is written for another protocol.
+    /// Returns true if a file belongs to the protocol `other`, although it uses types of this
+    /// model.
     private boolean belongsTo(SourceOutline other, SourceOutline file, Set<SourceOutline> reached) {
-        var theirs = reach(other);
-        boolean distant = !tree.siblings().contains(file);
-        if (distant && theirs.contains(file)) {
+        var otherReferences = transitiveReferences(other);
+        boolean inOtherFolder = !tree.siblings().contains(file);
+        if (inOtherFolder && otherReferences.contains(file)) {
             return true;
         }
         if (tree.references(file).contains(main) && isImplementation(main)) {
@@ -215,7 +224,7 @@ final class ModelFiles {
         }
         // Neither protocol is named, so the types that only one of them uses decide.
         var used = reached.stream().filter(it -> !it.equals(file)).toList();
-        if (used.stream().anyMatch(it -> isSelected(it) && !theirs.contains(it))) {
+        if (used.stream().anyMatch(it -> isSelected(it) && !otherReferences.contains(it))) {
             return false;
         }
         var components =
@@ -226,13 +235,16 @@ final class ModelFiles {
         return (components.isEmpty() ? used : components)
                         .stream()
                                 .anyMatch(it ->
-                                        !it.equals(file) && !isSelected(it) && theirs.contains(it))
+                                        !it.equals(file)
+                                                && !isSelected(it)
+                                                && otherReferences.contains(it))
                 || (file.packageName().equals(other.packageName())
                         && !file.packageName().equals(main.packageName()));
     }
 
-    /// The file and those that it refers to transitively, without looking into other protocols.
-    private Set<SourceOutline> reach(SourceOutline start) {
+    /// Returns the file and all files that it refers to, directly or indirectly. References
+    /// out of protocol files are not followed.
+    private Set<SourceOutline> transitiveReferences(SourceOutline start) {
         var reached = new HashSet<>(Set.of(start));
         var pending = new ArrayDeque<>(reached);
         while (!pending.isEmpty()) {
@@ -245,7 +257,7 @@ final class ModelFiles {
         return reached;
     }
 
-    private Optional<String> exclusion(SourceOutline file) {
+    private Optional<String> exclusionReason(SourceOutline file) {
         var types = tree.types(file.packageName());
         var names = file.topLevelNames();
         if (!names.isEmpty() && types.keySet().containsAll(names) && !types.containsValue(file)) {
@@ -289,7 +301,7 @@ final class ModelFiles {
         }
     }
 
-    private void warn(SourceOutline file, String why) {
-        warnings.add(Diagnostic.of(file.file().name(), "this file is left out: " + why));
+    private void warn(SourceOutline file, String reason) {
+        warnings.add(Diagnostic.of(file.file().name(), "this file is left out: " + reason));
     }
 }

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 /// variant.
 sealed interface ModelName {
 
-    /// What a model may be, for messages.
+    /// Describes the accepted kinds of model, for error messages.
     String KINDS = "a built-in name, a .java file, a folder of sources or a jar";
 
-    /// Anything with a folder or an ending in it is no name of a protocol.
+    /// Matches text with a folder or a file extension, which cannot be a built-in name.
     Pattern PATH_LIKE = Pattern.compile(".*([/\\\\]|\\.\\w+$).*");
 
-    /// What names a variant at the end.
+    /// Matches the `:variant` suffix.
     Pattern VARIANT = Pattern.compile(":[^:/\\\\]*$");
 
     record BuiltIn(Library.Entry entry, Optional<String> variant) implements ModelName {}
@@ -30,9 +30,10 @@ sealed interface ModelName {
 
     record JarFile(Path path) implements ModelName {}
 
-    /// Reads a specification. A protocol's name goes before a file of that name: `./lock` is the file.
+    /// Parses a model argument. A built-in name takes precedence over a file of the same name,
+    /// which can be written as `./lock`.
     ///
-    /// @throws LoadException when there is no such model
+    /// @throws LoadException if there is no such model
     static ModelName of(String text, Library library) {
         if (VARIANT.matcher(text).replaceFirst("").isBlank()) {
             throw new LoadException(
@@ -42,25 +43,25 @@ sealed interface ModelName {
                             + " script, check for a variable that is not set");
         }
         var colon = text.lastIndexOf(':');
-        return plain(text, Optional.empty(), library)
+        return resolve(text, Optional.empty(), library)
                 .or(() ->
                         colon < 0
                                 ? Optional.empty()
-                                : plain(
+                                : resolve(
                                         text.substring(0, colon),
                                         Optional.of(text.substring(colon + 1)),
                                         library))
-                .orElseThrow(() -> unknown(text, library));
+                .orElseThrow(() -> unknownModel(text, library));
     }
 
-    private static Optional<ModelName> plain(
+    private static Optional<ModelName> resolve(
             String text, Optional<String> variant, Library library) {
         return library.entry(text)
                 .<ModelName>map(entry -> new BuiltIn(entry, variant))
-                .or(() -> pathOf(text).filter(Files::exists).map(path -> onDisk(path, variant)));
+                .or(() -> pathOf(text).filter(Files::exists).map(path -> fromPath(path, variant)));
     }
 
-    private static ModelName onDisk(Path path, Optional<String> variant) {
+    private static ModelName fromPath(Path path, Optional<String> variant) {
         var name = path.toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".java") && Files.isRegularFile(path)) {
             return new JavaFile(path, variant);
@@ -88,7 +89,7 @@ sealed interface ModelName {
         }
     }
 
-    private static LoadException unknown(String text, Library library) {
+    private static LoadException unknownModel(String text, Library library) {
         var name = VARIANT.matcher(text).replaceFirst("");
         if (PATH_LIKE.matcher(name).matches()) {
             return new LoadException("no such file: %s; specify %s".formatted(name, KINDS));

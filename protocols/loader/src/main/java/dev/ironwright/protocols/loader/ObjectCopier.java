@@ -61,8 +61,8 @@ final class ObjectCopier {
         Object copy =
                 switch (value) {
                     case Class<?> type -> counterpart(type);
-                    case Enum<?> constant -> constant(constant);
-                    case Record record -> record(record);
+                    case Enum<?> constant -> copyConstant(constant);
+                    case Record record -> copyRecord(record);
                     case Object[] array ->
                             copyAll(Arrays.asList(array))
                                     .toArray(
@@ -72,12 +72,12 @@ final class ObjectCopier {
                                                                     array.getClass()
                                                                             .componentType()),
                                                             0));
-                    case Object _ when isReloaded(value.getClass()) -> object(value);
+                    case Object _ when isReloaded(value.getClass()) -> copyObject(value);
                     case Optional<?> optional ->
                             optional.isEmpty() ? optional : Optional.of(copyOf(optional.get()));
-                    case Collection<?> collection -> collection(collection);
-                    case Map<?, ?> map -> map(map);
-                    default -> adapter(value);
+                    case Collection<?> collection -> copyCollection(collection);
+                    case Map<?, ?> map -> copyMap(map);
+                    default -> adapt(value);
                 };
         copies.put(value, copy);
         return copy;
@@ -112,14 +112,14 @@ final class ObjectCopier {
         return counterpart(type) != type;
     }
 
-    private Object constant(Enum<?> constant) throws NoSuchFieldException {
+    private Object copyConstant(Enum<?> constant) throws NoSuchFieldException {
         return Arrays.stream(counterpart(constant.getDeclaringClass()).getEnumConstants())
                 .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFieldException(constant.name()));
     }
 
-    private Object record(Record record) throws ReflectiveOperationException {
+    private Object copyRecord(Record record) throws ReflectiveOperationException {
         var values = new ArrayList<@Nullable Object>();
         var types = new ArrayList<Class<?>>();
         for (var component : record.getClass().getRecordComponents()) {
@@ -130,8 +130,8 @@ final class ObjectCopier {
             values.add(field.get(record));
             types.add(counterpart(field.getType()));
         }
-        if (!isReloaded(record.getClass()) && isShared(values)) {
-            return adapter(record);
+        if (!isReloaded(record.getClass()) && needNoCopy(values)) {
+            return adapt(record);
         }
         var constructor =
                 counterpart(record.getClass())
@@ -153,7 +153,7 @@ final class ObjectCopier {
 
     /// Allocates the copy without running a constructor, as serialization does. The JDK's factory
     /// is called reflectively because javac's warning about it cannot be suppressed.
-    private Object object(Object value) throws ReflectiveOperationException {
+    private Object copyObject(Object value) throws ReflectiveOperationException {
         var factory = Class.forName("sun.reflect.ReflectionFactory");
         var constructor =
                 (Constructor<?>)
@@ -182,7 +182,7 @@ final class ObjectCopier {
         return all;
     }
 
-    private boolean isShared(Collection<?> values) throws ReflectiveOperationException {
+    private boolean needNoCopy(Collection<?> values) throws ReflectiveOperationException {
         for (var value : values) {
             if (copy(value) != value) {
                 return false;
@@ -192,8 +192,8 @@ final class ObjectCopier {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Object collection(Collection<?> values) throws ReflectiveOperationException {
-        if (isShared(values)) {
+    private Object copyCollection(Collection<?> values) throws ReflectiveOperationException {
+        if (needNoCopy(values)) {
             return values;
         }
         List all = copyAll(values);
@@ -212,8 +212,8 @@ final class ObjectCopier {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Object map(Map<?, ?> map) throws ReflectiveOperationException {
-        if (isShared(map.keySet()) && isShared(map.values())) {
+    private Object copyMap(Map<?, ?> map) throws ReflectiveOperationException {
+        if (needNoCopy(map.keySet()) && needNoCopy(map.values())) {
             return map;
         }
         Map all =
@@ -232,7 +232,7 @@ final class ObjectCopier {
 
     /// Wraps a lambda, or a test's implementation of a model's interface, so that its arguments
     /// and results are copied.
-    private Object adapter(Object value) {
+    private Object adapt(Object value) {
         if (Proxy.isProxyClass(value.getClass())
                 && Proxy.getInvocationHandler(value) instanceof Adapter adapter) {
             return adapter.target;
@@ -257,18 +257,19 @@ final class ObjectCopier {
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
-            var back = new ObjectCopier(/* from= */ to, /* to= */ from);
+            var reverseCopier = new ObjectCopier(/* from= */ to, /* to= */ from);
             var parameters =
                     Arrays.stream(method.getParameterTypes())
-                            .map(back::counterpart)
+                            .map(reverseCopier::counterpart)
                             .toArray(Class<?>[]::new);
             var original =
-                    back.counterpart(method.getDeclaringClass())
+                    reverseCopier
+                            .counterpart(method.getDeclaringClass())
                             .getMethod(method.getName(), parameters);
             original.setAccessible(true);
             try {
                 return new ObjectCopier(from, to)
-                        .copy(original.invoke(target, (Object[]) back.copy(arguments)));
+                        .copy(original.invoke(target, (Object[]) reverseCopier.copy(arguments)));
             } catch (InvocationTargetException e) {
                 throw e.getTargetException();
             }

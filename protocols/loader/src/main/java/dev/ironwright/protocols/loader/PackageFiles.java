@@ -21,55 +21,55 @@ record PackageFiles(Class<?> type) {
 
     /// The class's own Java file.
     Optional<SourceFile> main() {
-        return inside(ownFile()::equals).findFirst();
+        return readMatching(ownFileName()::equals).findFirst();
     }
 
-    /// The Java files that the class is made of, its own first: those of its package, and those of
-    /// the packages in the same place that they import from.
+    /// Returns the Java files of the class's package, and of the packages in the same jar or
+    /// folder that they import from. The class's own file is first.
     List<SourceFile> sources() {
-        return place().stream()
-                .flatMap(place -> closure(place).stream())
-                .sorted(Comparator.comparing(file -> !file.name().equals(ownFile())))
+        return classPathEntry().stream()
+                .flatMap(entry -> sourcesWithImports(entry).stream())
+                .sorted(Comparator.comparing(file -> !file.name().equals(ownFileName())))
                 .toList();
     }
 
     /// The files of the variants of the package's protocol.
     List<SourceFile> variants() {
-        return inside(SourceReader::isVariant).toList();
+        return readMatching(SourceReader::isVariant).toList();
     }
 
     /// The files of the scenarios of the package's protocol.
     List<SourceFile> scenarios() {
-        return inside(name -> name.endsWith(".scenario")).toList();
+        return readMatching(name -> name.endsWith(".scenario")).toList();
     }
 
-    private Stream<SourceFile> inside(Predicate<String> wanted) {
-        return place().stream().flatMap(place -> read(place, home(), wanted));
+    private Stream<SourceFile> readMatching(Predicate<String> filter) {
+        return classPathEntry().stream().flatMap(entry -> read(entry, packageFolder(), filter));
     }
 
     private static Stream<SourceFile> read(
-            TextPlace place, String folder, Predicate<String> wanted) {
-        return place.names(folder).stream().filter(wanted).map(name -> place.read(folder, name));
+            ClassPathEntry entry, String folder, Predicate<String> filter) {
+        return entry.names(folder).stream().filter(filter).map(name -> entry.read(folder, name));
     }
 
-    private List<SourceFile> closure(TextPlace place) {
+    private List<SourceFile> sourcesWithImports(ClassPathEntry entry) {
         var files = new ArrayList<SourceFile>();
         var seen = new HashSet<String>();
-        var todo = new ArrayDeque<>(List.of(home()));
-        while (!todo.isEmpty()) {
-            var folder = todo.remove();
+        var pending = new ArrayDeque<>(List.of(packageFolder()));
+        while (!pending.isEmpty()) {
+            var folder = pending.remove();
             if (seen.add(folder)) {
-                read(place, folder, SourceReader::isSource)
+                read(entry, folder, SourceReader::isSource)
                         .forEach(file -> {
                             files.add(file);
-                            imports(file).forEach(todo::add);
+                            imports(file).forEach(pending::add);
                         });
             }
         }
         return files;
     }
 
-    /// The folders of the packages that a file imports from.
+    /// Returns the folders of the packages that a file imports from.
     private static Stream<String> imports(SourceFile file) {
         return IMPORT.matcher(file.text())
                 .results()
@@ -77,15 +77,15 @@ record PackageFiles(Class<?> type) {
                 .map(name -> name.substring(0, name.length() - 1).replace('.', '/'));
     }
 
-    private String ownFile() {
+    private String ownFileName() {
         return type.getSimpleName() + ".java";
     }
 
-    private String home() {
+    private String packageFolder() {
         return type.getPackageName().replace('.', '/');
     }
 
-    private Optional<TextPlace> place() {
-        return ClassPath.placeOf(type).map(TextPlace::of);
+    private Optional<ClassPathEntry> classPathEntry() {
+        return ClassPath.placeOf(type).map(ClassPathEntry::of);
     }
 }

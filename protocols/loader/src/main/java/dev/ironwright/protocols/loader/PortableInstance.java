@@ -74,14 +74,14 @@ public record PortableInstance(
         var others = new ArrayList<Class<?>>();
         beside.forEach(name -> others.add(type(name, loader)));
         var all = Model.of(type(protocol, loader), others);
-        var asked =
+        var selected =
                 new Model(
                         all.type(),
                         all.bounds(),
                         all.actions(),
                         all.claims().stream().filter(it -> claims.contains(it.name())).toList(),
                         all.limits().stream().filter(it -> limits.contains(it.name())).toList());
-        return asked.within(bounds, Optional.of(network));
+        return selected.within(bounds, Optional.of(network));
     }
 
     private static Class<?> type(String name, ClassLoader loader) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public record ProtocolClass(Class<?> type) {
 
     /// Where Maven, Gradle and plain projects keep sources.
-    private static final List<String> ROOTS = List.of("src/test/java", "src/main/java", "src", "");
+    private static final List<String> SOURCE_ROOTS =
+            List.of("src/test/java", "src/main/java", "src", "");
 
     /// The model as the command line names it: a built-in name, a Java file, or only the class's name
     /// where there is no source.
@@ -49,11 +50,12 @@ public record ProtocolClass(Class<?> type) {
             // A helper may need the build's annotation processors or encoding.
             return withCompiledHelpers(variant);
         }
-        var loaded = Loader.inspected(compiled);
+        var loaded = Loader.scanAndLoad(compiled);
         return hasStatefulHelper(compiled) ? withCompiledHelpers(variant) : loaded;
     }
 
-    /// A test may have configured a helper through its static fields, which reloading would reset.
+    /// Returns true if a helper class has mutable static fields. A test may have configured
+    /// the helper through them, and reloading the class would reset them.
     private static boolean hasStatefulHelper(CompiledModel model) {
         return !model.helpers().isEmpty()
                 && MistakeScan.of(model.classes(), Sources.of(model.sources())).mistakes().stream()
@@ -63,7 +65,7 @@ public record ProtocolClass(Class<?> type) {
 
     private Loaded withCompiledHelpers(Optional<String> variant) {
         var loaded =
-                Loader.inspected(
+                Loader.scanAndLoad(
                         new ClassPathProtocol(type, variant)
                                 .compile(ClassPathProtocol.Helpers.CLASS_PATH));
         var warnings = new ArrayList<>(loaded.warnings());
@@ -81,13 +83,13 @@ public record ProtocolClass(Class<?> type) {
     /// one of them. Application code, such as a hash function, may rely on wrap-around.
     public Optional<Loaded> afterOverflow(Loaded loaded, Mistake failure) {
         var variant = loaded.variant().map(Variant::name);
-        boolean possible =
+        boolean mayBeInHelper =
                 entry().isEmpty()
                         && failure.what().contains("overflow")
                         && loaded.sources().parsedFiles().stream()
                                 .anyMatch(
                                         file -> !file.packageName().equals(type.getPackageName()));
-        return possible ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();
+        return mayBeInHelper ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();
     }
 
     /// The loaded model, set up by a copy of this object instead of a default instance.
@@ -112,29 +114,32 @@ public record ProtocolClass(Class<?> type) {
                 .findFirst();
     }
 
-    /// The Java file of the class, as one would write it where the program runs. A class that is nested
-    /// in another, such as a test, is no file of its own.
+    /// Returns the class's source file, relative to the working directory if it is below it.
+    /// Returns empty for a nested class, which has no file of its own.
     Optional<Path> source() {
         if (type.getEnclosingClass() != null) {
             return Optional.empty();
         }
         var file = type.getName().replace('.', '/') + ".java";
-        var here = Path.of("").toAbsolutePath();
-        return folders(here)
-                .flatMap(folder -> ROOTS.stream().map(folder::resolve))
+        var workingDirectory = Path.of("").toAbsolutePath();
+        return candidateRoots(workingDirectory)
+                .flatMap(folder -> SOURCE_ROOTS.stream().map(folder::resolve))
                 .map(root -> root.resolve(file))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .map(found -> found.startsWith(here) ? here.relativize(found) : found);
+                .map(found ->
+                        found.startsWith(workingDirectory)
+                                ? workingDirectory.relativize(found)
+                                : found);
     }
 
-    /// The folders around the class, the nearest first, and the one where the program runs. What comes in
-    /// a jar has its sources elsewhere.
-    private Stream<Path> folders(Path here) {
+    /// Returns the folders that may be the project's root: the class folder and its ancestors,
+    /// nearest first, and then the working directory. Returns none for a class from a jar.
+    private Stream<Path> candidateRoots(Path workingDirectory) {
         return ClassPath.placeOf(type).filter(Files::isDirectory).stream()
-                .flatMap(place ->
+                .flatMap(classFolder ->
                         Stream.concat(
-                                Stream.iterate(place, each -> each != null, Path::getParent),
-                                Stream.of(here)));
+                                Stream.iterate(classFolder, each -> each != null, Path::getParent),
+                                Stream.of(workingDirectory)));
     }
 }

@@ -44,7 +44,8 @@ final class ProtocolCopy {
         }
     }
 
-    /// The test class around a protocol is reloaded with it, which resets its static fields.
+    /// Copies the non-final static fields of the classes that enclose the protocol, such as a
+    /// test. These classes are reloaded with the protocol, which resets their fields.
     private static void copyStaticFields(Class<?> type, ObjectCopier copier)
             throws ReflectiveOperationException {
         for (var outer = type.getEnclosingClass();

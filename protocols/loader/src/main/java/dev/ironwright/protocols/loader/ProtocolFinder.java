@@ -44,13 +44,13 @@ final class ProtocolFinder {
                         trees.computeIfAbsent(
                                 path.resolveSibling(""), _ -> new SourceTree(List.of(file)));
                 var outline = tree.outline(file);
-                boolean suspected = tree.inherits(outline, Set.of("Protocol"));
+                boolean namesProtocol = tree.inherits(outline, Set.of("Protocol"));
                 boolean mayExtendLibrary =
                         !libraries.all().isEmpty()
                                 && outline.types().stream()
                                         .anyMatch(type -> !type.supertypes().isEmpty());
-                if (suspected || mayExtendLibrary || file.text().contains("dev.ironwright.")) {
-                    found.addAll(in(outline, tree, libraries, suspected));
+                if (namesProtocol || mayExtendLibrary || file.text().contains("dev.ironwright.")) {
+                    found.addAll(in(outline, tree, libraries, namesProtocol));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -69,7 +69,7 @@ final class ProtocolFinder {
     }
 
     private static List<String> in(
-            SourceOutline file, SourceTree tree, Libraries libraries, boolean suspected)
+            SourceOutline file, SourceTree tree, Libraries libraries, boolean namesProtocol)
             throws IOException {
         var names = new ArrayList<String>();
         boolean unresolved = false;
@@ -87,7 +87,7 @@ final class ProtocolFinder {
                 var all = supertypes(type, task.getTypes());
                 if (!type.getModifiers().contains(Modifier.ABSTRACT)) {
                     unresolved |= all.stream().anyMatch(it -> it.getKind() == TypeKind.ERROR);
-                    if (has(all, Protocol.class) && !has(all, Specification.class)) {
+                    if (contains(all, Protocol.class) && !contains(all, Specification.class)) {
                         names.add(type.getSimpleName().toString());
                     }
                 }
@@ -99,15 +99,15 @@ final class ProtocolFinder {
             boolean hasSetup =
                     file.names().containsAll(List.of("Setup", "setup"))
                             && !tree.inherits(file, Set.of("Specification"));
-            return unresolved && (suspected || hasSetup) ? List.of(name) : List.of();
+            return unresolved && (namesProtocol || hasSetup) ? List.of(name) : List.of();
         }
-        boolean alone =
+        boolean isOnlyProtocol =
                 names.size() == 1
                         && tree.references(file).isEmpty()
                         && !tree.inherits(file, Set.of("Specification"));
         return names.stream()
                 .map(type ->
-                        alone || file.file().simpleName().equals(type + ".java")
+                        isOnlyProtocol || file.file().simpleName().equals(type + ".java")
                                 ? name
                                 : name + ":" + type)
                 .toList();
@@ -120,7 +120,7 @@ final class ProtocolFinder {
                         .flatMap(ProtocolFinder::withMembers));
     }
 
-    /// All erased supertypes, including those that the compiler could not resolve.
+    /// Returns all erased supertypes of a type, including those that javac could not resolve.
     private static List<TypeMirror> supertypes(TypeElement type, Types types) {
         var direct = new ArrayList<TypeMirror>(type.getInterfaces());
         direct.add(type.getSuperclass());
@@ -137,7 +137,7 @@ final class ProtocolFinder {
         return all;
     }
 
-    private static boolean has(List<TypeMirror> types, Class<?> wanted) {
+    private static boolean contains(List<TypeMirror> types, Class<?> wanted) {
         return types.stream().map(TypeMirror::toString).anyMatch(wanted.getName()::equals);
     }
 }

@@ -33,36 +33,41 @@ public final class Renaming {
     /// An occurrence of an identifier in a file, and the element that it resolves to.
     private record Occurrence(SourceFile file, int start, String name, Element element) {
 
-        boolean covers(SourceFile there, int place) {
-            return file.equals(there) && start <= place && place <= start + name.length();
+        boolean covers(SourceFile otherFile, int offset) {
+            return file.equals(otherFile) && start <= offset && offset <= start + name.length();
         }
     }
 
     private Renaming() {}
 
     /// Returns the identifier at an offset, or "" if the model does not declare it.
-    public static String nameAt(List<SourceFile> files, SourceFile file, int place) {
-        return found(files, file, place).stream().findFirst().map(Occurrence::name).orElse("");
+    public static String nameAt(List<SourceFile> files, SourceFile file, int offset) {
+        return occurrencesAt(files, file, offset).stream()
+                .findFirst()
+                .map(Occurrence::name)
+                .orElse("");
     }
 
-    /// Returns the files, in the same order, with the symbol at the offset `place` renamed.
+    /// Returns the files, in the same order, with the symbol at the offset `offset` renamed.
     ///
     /// @throws LoadException if the new name is invalid or conflicts with another
     public static List<SourceFile> rename(
-            List<SourceFile> files, SourceFile file, int place, String name) {
+            List<SourceFile> files, SourceFile file, int offset, String name) {
         if (!SourceVersion.isIdentifier(name) || SourceVersion.isKeyword(name)) {
             throw new LoadException("“%s” is not a valid Java identifier.".formatted(name));
         }
-        var found = found(files, file, place);
-        if (found.isEmpty()) {
+        var occurrences = occurrencesAt(files, file, offset);
+        if (occurrences.isEmpty()) {
             throw new LoadException(
                     "There is nothing to rename here. Select a name that this model declares.");
         }
-        var changed = files.stream().map(each -> replaced(each, found, name)).toList();
-        check(files, changed);
-        var first = found.getFirst();
+        var changed =
+                files.stream().map(each -> replaceOccurrences(each, occurrences, name)).toList();
+        requireCompiles(files, changed);
+        var first = occurrences.getFirst();
         int index = files.indexOf(first.file());
-        if (found(changed, changed.get(index), first.start()).size() != found.size()) {
+        if (occurrencesAt(changed, changed.get(index), first.start()).size()
+                != occurrences.size()) {
             throw new LoadException(
                     "“%s” conflicts with another declaration. Choose a different name."
                             .formatted(name));
@@ -70,8 +75,8 @@ public final class Renaming {
         return changed;
     }
 
-    /// What compiled must compile with the other name.
-    private static void check(List<SourceFile> before, List<SourceFile> after) {
+    /// Throws a [LoadException] if the sources compiled before the renaming, but not after it.
+    private static void requireCompiles(List<SourceFile> before, List<SourceFile> after) {
         var compiler = ResolvedSources.compiler();
         var result = compiler.compile(after);
         if (!result.succeeded() && compiler.compile(before).succeeded()) {
@@ -80,66 +85,70 @@ public final class Renaming {
         }
     }
 
-    private static SourceFile replaced(SourceFile file, List<Occurrence> found, String name) {
+    private static SourceFile replaceOccurrences(
+            SourceFile file, List<Occurrence> occurrences, String name) {
         var text = new StringBuilder(file.text());
-        found.stream()
+        occurrences.stream()
                 .filter(it -> it.file().equals(file))
                 .sorted((one, other) -> Integer.compare(other.start(), one.start()))
                 .forEach(it -> text.replace(it.start(), it.start() + it.name().length(), name));
         return new SourceFile(file.name(), text.toString());
     }
 
-    /// Every place that says the same as this one, in order; none when nothing is declared here.
-    private static List<Occurrence> found(List<SourceFile> files, SourceFile file, int place) {
+    /// Returns all occurrences of the symbol at an offset, in source order. Returns none if
+    /// the model does not declare that symbol.
+    private static List<Occurrence> occurrencesAt(
+            List<SourceFile> files, SourceFile file, int offset) {
         return ResolvedSources.read(
                 files,
-                checked -> {
+                resolved -> {
                     var all = new ArrayList<Occurrence>();
-                    checked.units()
+                    resolved.units()
                             .forEach((each, unit) ->
-                                    new Names(checked, each, unit, all)
+                                    new OccurrenceCollector(resolved, each, unit, all)
                                             .scan(new TreePath(unit), null));
-                    var meant =
+                    var targets =
                             all.stream()
-                                    .filter(it -> it.covers(file, place))
+                                    .filter(it -> it.covers(file, offset))
                                     .findFirst()
-                                    .map(it -> alike(checked, it.element(), all))
+                                    .map(it -> linkedElements(resolved, it.element(), all))
                                     .orElse(Set.of());
                     var starts = new TreeSet<String>();
                     return all.stream()
-                            .filter(it -> meant.contains(it.element()))
+                            .filter(it -> targets.contains(it.element()))
                             .filter(it -> starts.add(it.file().name() + ":" + it.start()))
                             .toList();
                 });
     }
 
-    /// All that bears the same name by the rules of Java: a record's component is a field, a method and a
-    /// parameter, and a method is named as the one that it overrides.
-    private static Set<Element> alike(
-            ResolvedSources checked, Element element, List<Occurrence> all) {
+    /// Returns the elements that must be renamed together: the field, accessor and constructor
+    /// parameter of a record component, or a method and its overrides. Returns none if one of
+    /// them is declared outside the model.
+    private static Set<Element> linkedElements(
+            ResolvedSources resolved, Element element, List<Occurrence> all) {
         var owner = element.getEnclosingElement();
         var record = owner instanceof ExecutableElement ? owner.getEnclosingElement() : owner;
         if (record instanceof TypeElement type && type.getKind() == ElementKind.RECORD) {
-            var component = component(checked, type, element);
+            var component = componentElements(resolved, type, element);
             if (!component.isEmpty()) {
                 return component;
             }
         }
-        var same =
+        var linked =
                 element instanceof ExecutableElement method
-                        ? family(checked, method, all)
+                        ? overrideFamily(resolved, method, all)
                         : Set.of(element);
-        var isOurs =
-                same.stream().allMatch(it -> checked.trees().getTree(it) != null || isLocal(it));
-        return isOurs ? Set.copyOf(same) : Set.of();
+        var isDeclaredInModel =
+                linked.stream().allMatch(it -> resolved.trees().getTree(it) != null || isLocal(it));
+        return isDeclaredInModel ? Set.copyOf(linked) : Set.of();
     }
 
     private static boolean isLocal(Element element) {
         return element.getEnclosingElement() instanceof ExecutableElement;
     }
 
-    private static Set<Element> component(
-            ResolvedSources checked, TypeElement record, Element element) {
+    private static Set<Element> componentElements(
+            ResolvedSources resolved, TypeElement record, Element element) {
         var name = element.getSimpleName();
         var component =
                 record.getRecordComponents().stream()
@@ -148,24 +157,24 @@ public final class Renaming {
         if (component.isEmpty()) {
             return Set.of();
         }
-        var same = new HashSet<Element>();
-        same.add(component.get());
-        same.add(component.get().getAccessor());
+        var linked = new HashSet<Element>();
+        linked.add(component.get());
+        linked.add(component.get().getAccessor());
         ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
                 .filter(it -> it.getSimpleName().equals(name))
-                .forEach(same::add);
+                .forEach(linked::add);
         ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
-                .filter(checked.task().getElements()::isCanonicalConstructor)
+                .filter(resolved.task().getElements()::isCanonicalConstructor)
                 .flatMap(it -> it.getParameters().stream())
                 .filter(it -> it.getSimpleName().equals(name))
-                .forEach(same::add);
-        return same.contains(element) ? same : Set.of();
+                .forEach(linked::add);
+        return linked.contains(element) ? linked : Set.of();
     }
 
-    /// The method with those that override it and that it overrides.
-    private static Set<Element> family(
-            ResolvedSources checked, ExecutableElement method, List<Occurrence> all) {
-        var elements = checked.task().getElements();
+    /// Returns the method and all methods that override it or that it overrides, transitively.
+    private static Set<Element> overrideFamily(
+            ResolvedSources resolved, ExecutableElement method, List<Occurrence> all) {
+        var elements = resolved.task().getElements();
         var family = new HashSet<Element>(Set.of(method));
         var candidates = new HashSet<ExecutableElement>();
         for (var occurrence : all) {
@@ -178,71 +187,77 @@ public final class Renaming {
             ElementFilter.methodsIn(elements.getAllMembers(type)).stream()
                     .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                     .forEach(candidates::add);
-            checked.task().getTypes().directSupertypes(type.asType()).stream()
-                    .map(checked.task().getTypes()::asElement)
+            resolved.task().getTypes().directSupertypes(type.asType()).stream()
+                    .map(resolved.task().getTypes()::asElement)
                     .flatMap(it ->
                             ElementFilter.methodsIn(elements.getAllMembers((TypeElement) it))
                                     .stream())
                     .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                     .forEach(candidates::add);
         }
-        boolean grows = true;
-        while (grows) {
-            grows =
+        boolean grew = true;
+        while (grew) {
+            grew =
                     candidates.removeIf(it ->
                             family.stream()
                                             .anyMatch(known ->
-                                                    related(checked, (ExecutableElement) known, it))
+                                                    eitherOverrides(
+                                                            resolved,
+                                                            (ExecutableElement) known,
+                                                            it))
                                     && family.add(it));
         }
         return family;
     }
 
-    private static boolean related(
-            ResolvedSources checked, ExecutableElement one, ExecutableElement other) {
-        var elements = checked.task().getElements();
+    private static boolean eitherOverrides(
+            ResolvedSources resolved, ExecutableElement one, ExecutableElement other) {
+        var elements = resolved.task().getElements();
         return elements.overrides(one, other, (TypeElement) one.getEnclosingElement())
                 || elements.overrides(other, one, (TypeElement) other.getEnclosingElement());
     }
 
     /// Collects the names in a file that the compiler has resolved.
-    private static final class Names extends TreePathScanner<@Nullable Void, @Nullable Void> {
+    private static final class OccurrenceCollector
+            extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
-        private final ResolvedSources checked;
+        private final ResolvedSources resolved;
         private final SourceFile file;
         private final CompilationUnitTree unit;
-        private final List<Occurrence> into;
+        private final List<Occurrence> results;
 
-        Names(
-                ResolvedSources checked,
+        OccurrenceCollector(
+                ResolvedSources resolved,
                 SourceFile file,
                 CompilationUnitTree unit,
-                List<Occurrence> into) {
-            this.checked = checked;
+                List<Occurrence> results) {
+            this.resolved = resolved;
             this.file = file;
             this.unit = unit;
-            this.into = into;
+            this.results = results;
         }
 
         private int start(Tree tree) {
-            return (int) checked.trees().getSourcePositions().getStartPosition(unit, tree);
+            return (int) resolved.trees().getSourcePositions().getStartPosition(unit, tree);
         }
 
         private int end(@Nullable Tree tree) {
             return tree == null
                     ? -1
-                    : (int) checked.trees().getSourcePositions().getEndPosition(unit, tree);
+                    : (int) resolved.trees().getSourcePositions().getEndPosition(unit, tree);
         }
 
-        /// What the compiler has added stands nowhere.
+        /// Records an occurrence of a name. Ignores compiler-generated nodes, which are not in
+        /// the source text.
         private void add(int start, String name, @Nullable Element element) {
             if (element != null && start >= 0 && file.text().startsWith(name, start)) {
-                into.add(new Occurrence(file, start, name, element));
+                results.add(new Occurrence(file, start, name, element));
             }
         }
 
-        /// The first time that a declaration says its name after this place.
-        private void declare(int from, Tree tree, String name, @Nullable Element element) {
+        /// Records the name of a declaration, which is its first occurrence as a whole word at
+        /// or after the offset `from`.
+        private void addDeclaration(int from, Tree tree, String name, @Nullable Element element) {
             var word = Pattern.compile("(?<![\\w$])" + Pattern.quote(name) + "(?![\\w$])");
             var matcher = word.matcher(file.text());
             if (!name.isEmpty() && from >= 0 && matcher.find(from) && matcher.end() <= end(tree)) {
@@ -251,7 +266,7 @@ public final class Renaming {
         }
 
         private @Nullable Element element() {
-            return checked.trees().getElement(getCurrentPath());
+            return resolved.trees().getElement(getCurrentPath());
         }
 
         @Override
@@ -281,7 +296,7 @@ public final class Renaming {
             if (element == null || element.getKind() != ElementKind.ENUM_CONSTANT) {
                 from = Math.max(from, end(tree.getType()));
             }
-            declare(from, tree, tree.getName().toString(), element);
+            addDeclaration(from, tree, tree.getName().toString(), element);
             return super.visitVariable(tree, null);
         }
 
@@ -291,7 +306,7 @@ public final class Renaming {
             var isConstructor = tree.getName().contentEquals("<init>");
             var named = isConstructor && element != null ? element.getEnclosingElement() : element;
             int from = Math.max(start(tree), end(tree.getModifiers()));
-            declare(
+            addDeclaration(
                     Math.max(from, end(tree.getReturnType())),
                     tree,
                     named == null ? "" : named.getSimpleName().toString(),
@@ -301,7 +316,7 @@ public final class Renaming {
 
         @Override
         public @Nullable Void visitClass(ClassTree tree, @Nullable Void none) {
-            declare(
+            addDeclaration(
                     Math.max(start(tree), end(tree.getModifiers())),
                     tree,
                     tree.getSimpleName().toString(),

@@ -26,14 +26,15 @@ record ResolvedSources(JavacTask task, Trees trees, Map<SourceFile, CompilationU
                     // Also makes javac read parameter names from the debug information of
                     // libraries.
                     "-parameters",
-                    // What is being written has errors, and is to be understood all the same.
+                    // Code that is being edited has errors, but must still be resolved.
                     "--should-stop=ifError=FLOW");
 
     static MemoryCompiler compiler() {
         return new MemoryCompiler(OPTIONS, ClassPath.ofModels(), MemoryCompiler.Names.ANY);
     }
 
-    /// Resolves the names of these files and hands them to a reader, outside of which they mean nothing.
+    /// Resolves these files and passes them to `reader`. The result of the resolution is valid
+    /// only during that call.
     static <T> T read(List<SourceFile> files, Function<ResolvedSources, T> reader) {
         return compiler()
                 .read(

@@ -68,26 +68,28 @@ public final class Sources {
             return mistake;
         }
         var line = declared(site.type()).map(type -> type.lineOfName(site.member())).orElse(0);
-        var placed =
+        var locatedSite =
                 new Mistake.Site(site.type(), site.member(), line, site.action(), site.state());
-        return new Mistake(mistake.kind(), placed, mistake.what(), mistake.usualCause());
+        return new Mistake(mistake.kind(), locatedSite, mistake.what(), mistake.usualCause());
     }
 
-    /// Something that is to be said of a type, where it is declared.
-    /// For internal use; this member is not public API.
+    /// Returns a diagnostic that is located at a type's declaration. For internal use; this
+    /// member is not public API.
     public Diagnostic about(Class<?> type, String message) {
         return declared(type.getName())
-                .map(there -> Diagnostic.of(there.in().file(), there.lineOfName(""), 0, message))
+                .map(declaration ->
+                        Diagnostic.of(
+                                declaration.in().file(), declaration.lineOfName(""), 0, message))
                 .orElseGet(() -> Diagnostic.of(type.getName(), message));
     }
 
-    /// How a file declares this type; nothing when none does.
+    /// Returns the declaration of a type, or empty if no source file declares it.
     Optional<DeclaredType> declared(Class<?> type) {
         return Optional.ofNullable(types.get().get(type.getName()));
     }
 
-    /// The number of the file that this place is in; that of no file when it is in none.
-    /// For internal use; this member is not public API.
+    /// Returns the index of the file that contains a site, or the number of files if none
+    /// does. For internal use; this member is not public API.
     public int indexOf(Mistake.Site site) {
         return locate(site).map(span -> files().indexOf(span.file())).orElse(files().size());
     }
@@ -97,7 +99,8 @@ public final class Sources {
         return declared(type.getName()).flatMap(DeclaredType::doc);
     }
 
-    /// The declaration of this type, or of the one around it: local classes stand for no place.
+    /// Returns the declaration of a type. Local and anonymous classes are not indexed, so they
+    /// resolve to the nearest enclosing named type.
     private Optional<DeclaredType> declared(String binaryName) {
         var name = binaryName;
         while (!types.get().containsKey(name) && name.contains("$")) {

@@ -41,7 +41,7 @@ public final class StateExpression {
             throw new LoadException("This is not a complete Java expression.");
         }
         var protocol = model.model().type();
-        var home =
+        var enclosingType =
                 model.sources()
                         .declared(protocol)
                         .orElseThrow(() ->
@@ -50,12 +50,14 @@ public final class StateExpression {
                                                 + " is not available. Enter a field name"
                                                 + " instead."));
         var files = model.sources().files();
-        var besides =
+        var extraClassPath =
                 new Libraries(
                                 ClassPath.placeOf(protocol).stream().toList(),
                                 Loader.classPath(model.model()))
                         .all();
-        var classFile = new ExpressionCompiler(home, files, besides).compile(text, variables);
+        var classFile =
+                new ExpressionCompiler(enclosingType, files, extraClassPath)
+                        .compile(text, variables);
         return new StateExpression(define(protocol, classFile));
     }
 
@@ -66,12 +68,13 @@ public final class StateExpression {
         return code.apply(values);
     }
 
-    /// The protocol's class takes it in as one of its own, which may read what is private there.
+    /// Defines the compiled expression as a hidden nestmate of the protocol class, so that it
+    /// can read private members, and returns an instance.
     @SuppressWarnings("unchecked")
     private static Function<List<?>, ?> define(Class<?> protocol, byte[] classFile) {
         try {
             var constructor =
-                    MethodHandles.privateLookupIn(protocol, inModuleOf(protocol))
+                    MethodHandles.privateLookupIn(protocol, lookupInModuleOf(protocol))
                             .defineHiddenClass(
                                     ExactArithmetic.in(classFile, protocol.getClassLoader()),
                                     true,
@@ -85,32 +88,35 @@ public final class StateExpression {
         }
     }
 
-    /// A class takes in others from its own module alone, and each class loader has one. So a small class
-    /// there has to ask.
-    private static synchronized MethodHandles.Lookup inModuleOf(Class<?> protocol)
+    /// Returns a lookup from the protocol's module, which defining a nestmate requires. Each
+    /// class loader has its own unnamed module, so a small generated class in that loader
+    /// provides the lookup.
+    private static synchronized MethodHandles.Lookup lookupInModuleOf(Class<?> protocol)
             throws ReflectiveOperationException {
         var own = MethodHandles.lookup();
         if (protocol.getModule().equals(own.lookupClass().getModule())) {
             return own;
         }
         var name = protocol.getName() + "Door__";
-        Class<?> door;
+        Class<?> provider;
         try {
-            door = Class.forName(name, true, protocol.getClassLoader());
+            provider = Class.forName(name, true, protocol.getClassLoader());
         } catch (ClassNotFoundException _) {
-            door = MethodHandles.privateLookupIn(protocol, own).defineClass(door(name));
+            provider =
+                    MethodHandles.privateLookupIn(protocol, own)
+                            .defineClass(lookupProviderClass(name));
         }
-        return (MethodHandles.Lookup) door.getMethod("lookup").invoke(null);
+        return (MethodHandles.Lookup) provider.getMethod("lookup").invoke(null);
     }
 
-    /// `public class … { public static Lookup lookup() { return MethodHandles.lookup(); } }`
-    private static byte[] door(String name) {
+    /// Generates a class whose static method `lookup` returns `MethodHandles.lookup()`.
+    private static byte[] lookupProviderClass(String name) {
         var type = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
         return ClassFile.of()
                 .build(
                         ClassDesc.of(name),
-                        door ->
-                                door.withFlags(ClassFile.ACC_PUBLIC)
+                        provider ->
+                                provider.withFlags(ClassFile.ACC_PUBLIC)
                                         .withMethodBody(
                                                 "lookup",
                                                 type,

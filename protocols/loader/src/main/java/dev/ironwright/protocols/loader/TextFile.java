@@ -15,10 +15,11 @@ import java.util.Optional;
 /// none.
 public final class TextFile {
 
-    private static final String MARK = "\uFEFF";
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    /// The longer mark first: that of UTF-32 begins as that of UTF-16 does.
-    private static final List<Charset> MARKED =
+    /// The encodings with a byte-order mark. UTF-32 is first, because its mark starts with
+    /// that of UTF-16.
+    private static final List<Charset> MARKED_ENCODINGS =
             List.of(
                     StandardCharsets.UTF_32LE,
                     StandardCharsets.UTF_32BE,
@@ -35,8 +36,8 @@ public final class TextFile {
         return decode(Files.readAllBytes(file));
     }
 
-    /// What a file with these bytes says, without its mark.
-    /// For internal use; this member is not public API.
+    /// Decodes the bytes of a file, without the byte-order mark. For internal use; this member
+    /// is not public API.
     public static String decode(byte[] bytes) throws UndecodableException {
         var marked = encodingOf(bytes);
         var mark = marked.map(charset -> markOf(charset).length).orElse(0);
@@ -45,7 +46,7 @@ public final class TextFile {
 
     /// The encoding that the byte-order mark at the beginning of a file names.
     public static Optional<Charset> encodingOf(byte[] bytes) {
-        return MARKED.stream()
+        return MARKED_ENCODINGS.stream()
                 .filter(charset -> {
                     var mark = markOf(charset);
                     return bytes.length >= mark.length
@@ -55,15 +56,15 @@ public final class TextFile {
     }
 
     private static byte[] markOf(Charset charset) {
-        return MARK.getBytes(charset);
+        return BYTE_ORDER_MARK.getBytes(charset);
     }
 
     private static String decode(byte[] bytes, int begin, Charset charset)
             throws UndecodableException {
         var in = ByteBuffer.wrap(bytes, begin, bytes.length - begin);
         var out = CharBuffer.allocate(bytes.length);
-        // It stops at what is malformed, and leaves that unread.
-        var end = charset.newDecoder().decode(in, out, true);
+        // The decoder stops before the first malformed byte.
+        var result = charset.newDecoder().decode(in, out, true);
         var text = out.flip().toString();
         var zero = text.indexOf('\0');
         if (zero >= 0) {
@@ -72,7 +73,7 @@ public final class TextFile {
                     "the file contains a zero byte, so it is binary or UTF-16 without"
                             + " a byte-order mark; save it as UTF-8");
         }
-        if (end.isError()) {
+        if (result.isError()) {
             throw new UndecodableException(
                     text,
                     "the byte 0x%02X cannot be decoded;"

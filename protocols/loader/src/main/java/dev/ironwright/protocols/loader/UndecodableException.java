@@ -28,8 +28,8 @@ public final class UndecodableException extends CharacterCodingException {
         return column;
     }
 
-    /// What is wrong and what to do, without the line.
-    /// For internal use; this member is not public API.
+    /// Returns the problem and its remedy, without the line number. For internal use; this
+    /// member is not public API.
     public String rule() {
         return rule;
     }

@@ -25,13 +25,13 @@ class ClosestNameTest {
                     kitten, sitting, 3
                     '',      abc,   3
                     """)
-    void countsTheLettersToChange(String one, String other, int distance) {
+    void distanceIsCaseInsensitiveEditDistance(String one, String other, int distance) {
         assertEquals(distance, ClosestName.distance(one, other));
         assertEquals(distance, ClosestName.distance(other, one));
     }
 
     @Test
-    void suggestsWhatIsNearAndNothingElse() {
+    void onlySimilarNamesAreSuggested() {
         var names = List.of("die-hard", "lock", "paxos", "two-phase-commit");
         assertEquals(Optional.of("two-phase-commit"), ClosestName.to("two-face-comit", names));
         assertEquals(Optional.of("lock"), ClosestName.to("lok", names));

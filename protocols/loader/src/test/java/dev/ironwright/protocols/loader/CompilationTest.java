@@ -74,7 +74,7 @@ class CompilationTest {
     }
 
     @Test
-    void aWarningDoesNotFail() {
+    void compilerWarningDoesNotFailCompilation() {
         var text =
                 """
                 import java.util.*;
@@ -91,7 +91,7 @@ class CompilationTest {
     }
 
     @Test
-    void aModelSeesGuavaAndNothingOfTheWorkbench() {
+    void modelCompilesAgainstGuavaButNotInternalDependencies() {
         var guava =
                 new SourceFile("One.java", "class One { com.google.common.collect.Range<?> r; }");
         assertEquals(1, Compilation.of(List.of(guava), List.of()).classes().size());
@@ -109,11 +109,12 @@ class CompilationTest {
     }
 
     @Test
-    void stackTracesNameTheFile() {
+    void classFileRecordsSourceFileName() {
         var file = new SourceFile("models/100% mine.java", "class One {}");
         var code = Compilation.of(List.of(file), List.of()).classes().get("One");
-        var said = ClassFile.of().parse(code).findAttribute(Attributes.sourceFile()).orElseThrow();
-        assertEquals("100% mine.java", said.sourceFile().stringValue());
+        var attribute =
+                ClassFile.of().parse(code).findAttribute(Attributes.sourceFile()).orElseThrow();
+        assertEquals("100% mine.java", attribute.sourceFile().stringValue());
     }
 
     private static Map<String, byte[]> compiled(String limit, String half) {
@@ -127,7 +128,7 @@ class CompilationTest {
     }
 
     @Test
-    void aFileKeepsItsClassesWhileOnlyTheCodeOfOthersChanges() {
+    void changedMethodBodyDoesNotRecompileOtherFiles() {
         var before = compiled("8", "4");
         var after = compiled("8", "LIMIT / 2 - 1");
         assertSame(before.get("User"), after.get("User"));
@@ -135,7 +136,7 @@ class CompilationTest {
     }
 
     @Test
-    void aConstantOfAnotherFileIsCompiledAnew() {
+    void changedConstantRecompilesFilesThatUseIt() {
         var before = compiled("10", "5");
         var after = compiled("12", "5");
         assertFalse(Arrays.equals(before.get("User"), after.get("User")));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosticTest {
 
     @Test
-    void theCaretStandsUnderTheColumnAndDetailsFollow() {
+    void renderPutsCaretUnderColumnBeforeDetails() {
         var diagnostic =
                 new Diagnostic("Toy.java", 3, 5, "cannot find symbol\n  symbol: x", "    x();");
         assertEquals(
@@ -21,24 +21,24 @@ class DiagnosticTest {
     }
 
     @Test
-    void theCaretStandsRightAfterTabs() {
+    void caretIsAlignedInLineWithTabs() {
         var diagnostic = new Diagnostic("Toy.java", 3, 4, "no", "\t\tx y");
         assertEquals("Toy.java:3:4: no\n\t\tx y\n\t\t ^", diagnostic.render());
     }
 
     @Test
-    void whatIsAboutAWholeFileShowsNoLine() {
+    void fileLevelDiagnosticShowsNoSourceLine() {
         assertEquals("toys.jar: no sources", Diagnostic.of("toys.jar", "no sources").render());
     }
 
     @Test
-    void whatIsAboutAWholeLineShowsNoCaret() {
+    void lineLevelDiagnosticShowsNoCaret() {
         var file = new SourceFile("a.variant", "one\ntwo\n");
         assertEquals("a.variant:2: odd\ntwo", Diagnostic.of(file, 2, 0, "odd").render());
     }
 
     @Test
-    void aCaretMayStandBehindTheLine() {
+    void columnBeyondLinePutsCaretAtEndOfLine() {
         var diagnostic = new Diagnostic("Toy.java", 1, 9, "';' expected", "int x");
         assertEquals("Toy.java:1:9: ';' expected\nint x\n     ^", diagnostic.render());
     }

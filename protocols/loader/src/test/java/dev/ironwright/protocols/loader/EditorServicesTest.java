@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// Tests the editor services: code completion and renaming.
 class EditorServicesTest {
 
-    private static final SourceFile BESIDE =
+    private static final SourceFile LOG =
             new SourceFile(
                     "Log.java",
                     """
@@ -71,8 +71,8 @@ class EditorServicesTest {
                     }
                     """);
 
-    /// The names that can stand where `|` is.
-    private static List<String> completed(String line) {
+    /// Returns the names proposed for a line in which `|` marks the caret.
+    private static List<String> proposedNames(String line) {
         return proposals(line).stream().map(Completion::name).toList();
     }
 
@@ -80,31 +80,32 @@ class EditorServicesTest {
         var text = TOY.text().replace("var more", line + "\n            var more");
         int caret = text.indexOf('|');
         var file = new SourceFile(TOY.name(), text.replace("|", ""));
-        return Completion.at(List.of(file, BESIDE, DOCUMENTED), file, caret);
+        return Completion.at(List.of(file, LOG, DOCUMENTED), file, caret);
     }
 
-    private static Set<String> described(String line) {
+    private static Set<String> proposalDetails(String line) {
         return proposals(line).stream()
                 .map(it -> it.detail() + " / " + it.doc())
                 .collect(Collectors.toSet());
     }
 
     @Test
-    void theModelsOwnDocsAreShownForEachOverload() {
+    void completionShowsModelDocCommentForEachOverload() {
         assertEquals(
                 Set.of(
                         "(Ballot other) boolean / Returns whether this is < another ballot.\n"
                                 + "other: the rival",
                         "(int... rounds) boolean / Compares with the rounds of a Toy, like"
                                 + " below(Ballot)."),
-                described("new Ballot(1).bel|"));
+                proposalDetails("new Ballot(1).bel|"));
         assertEquals(
-                Set.of("() int / the attempt, counted from 1"), described("new Ballot(1).rou|"));
-        assertEquals(Set.of("class / A toy."), described("Toy|"));
+                Set.of("() int / the attempt, counted from 1"),
+                proposalDetails("new Ballot(1).rou|"));
+        assertEquals(Set.of("class / A toy."), proposalDetails("Toy|"));
     }
 
     @Test
-    void theModellingApiHasParameterNamesAndDocs() {
+    void completionShowsParameterNamesAndDocsOfModellingApi() {
         var hosts = proposals("at.hosts|");
         assertEquals(
                 Set.of("() List<HostId>", "(Class<?> role) List<HostId>"),
@@ -123,17 +124,17 @@ class EditorServicesTest {
     }
 
     @Test
-    void librariesWithoutSourcesShowRealParameterNamesOrNone() {
+    void completionOmitsSyntheticParameterNamesOfLibraries() {
         assertEquals(
                 Set.of("(String string, int count) String / "),
-                described("com.google.common.base.Strings.repea|"));
+                proposalDetails("com.google.common.base.Strings.repea|"));
         assertEquals(
                 Set.of("(int, Integer) PVector<Integer> / "),
-                described("((org.pcollections.PVector<Integer>) null).wit|"));
+                proposalDetails("((org.pcollections.PVector<Integer>) null).wit|"));
     }
 
     @Test
-    void theJdkIsDocumentedIfItsSourcesAreInstalled() {
+    void completionShowsJdkDocsIfSourcesAreInstalled() {
         assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib", "src.zip")));
         var found = proposals("log.entries().subL|");
         assertEquals(1, found.size());
@@ -155,32 +156,32 @@ class EditorServicesTest {
                 "log.entries().forEach(entry -> ent|); entry",
                 "at.|; self"
             })
-    void aNameIsCompleted(String line, String name) {
-        assertTrue(completed(line).contains(name), () -> completed(line).toString());
+    void completionProposesNameMatchingPrefix(String line, String name) {
+        assertTrue(proposedNames(line).contains(name), () -> proposedNames(line).toString());
     }
 
     @Test
-    void membersOfOneThingAreNotThoseOfAnother() {
-        assertFalse(completed("self.|").contains("skip"));
-        assertFalse(completed("Log.|").contains("length"));
-        assertEquals(List.of("length"), completed("log.le|"));
+    void completionAfterDotProposesOnlyMembersOfReceiver() {
+        assertFalse(proposedNames("self.|").contains("skip"));
+        assertFalse(proposedNames("Log.|").contains("length"));
+        assertEquals(List.of("length"), proposedNames("log.le|"));
     }
 
-    private static List<SourceFile> renamed(SourceFile file, String place, String name) {
-        int at = file.text().indexOf(place.replace("|", "")) + place.indexOf('|');
-        return Renaming.rename(List.of(TOY, BESIDE), file, at, name);
+    private static List<SourceFile> renamed(SourceFile file, String markedText, String name) {
+        int at = file.text().indexOf(markedText.replace("|", "")) + markedText.indexOf('|');
+        return Renaming.rename(List.of(TOY, LOG), file, at, name);
     }
 
     @Test
-    void aComponentIsRenamedInAllItsRoles() {
-        var changed = renamed(BESIDE, "|entries)", "items");
+    void renamingRecordComponentUpdatesFieldAccessorAndParameter() {
+        var changed = renamed(LOG, "|entries)", "items");
         assertFalse(changed.get(1).text().contains("entries"), changed.get(1).text());
         assertTrue(changed.get(1).text().contains("items = List.copyOf(items);"));
         assertTrue(changed.get(0).text().contains("log.items().stream()"));
     }
 
     @Test
-    void aRecordIsRenamedWithItsConstructors() {
+    void renamingRecordUpdatesItsConstructors() {
         var changed = renamed(TOY, "Grow(|Log log)", "Journal");
         assertTrue(changed.get(0).text().contains("record Grow(Journal log)"));
         assertTrue(changed.get(1).text().contains("record Journal("));
@@ -192,7 +193,7 @@ class EditorServicesTest {
     }
 
     @Test
-    void methodsAndVariablesAreRenamed() {
+    void renamingMethodOrVariableUpdatesItsDeclaration() {
         assertTrue(renamed(TOY, "log.|length()", "size").get(1).text().contains("int size()"));
         var changed = renamed(TOY, "to(new Host(|more", "rest").getFirst().text();
         assertTrue(changed.contains("var rest = ") && changed.contains("new Host(rest.size())"));
@@ -209,8 +210,8 @@ class EditorServicesTest {
                 "log.|length(); entries; would not compile",
                 "var |more; self; would not compile"
             })
-    void whatCannotBeRenamedIsRefused(String place, String name, String why) {
-        var thrown = assertThrows(LoadException.class, () -> renamed(TOY, place, name));
-        assertTrue(thrown.getMessage().contains(why), thrown.getMessage());
+    void invalidRenamingIsRejectedWithReason(String markedText, String name, String reason) {
+        var thrown = assertThrows(LoadException.class, () -> renamed(TOY, markedText, name));
+        assertTrue(thrown.getMessage().contains(reason), thrown.getMessage());
     }
 }

@@ -23,7 +23,7 @@ class ExactArithmeticTest {
 
     private static final String OVERFLOW = "overflow";
 
-    /// What each of these bodies of a method returns, in order.
+    /// Compiles each method body into a model, runs it, and maps the body to its result.
     private static Map<String, String> results(List<String> bodies) throws Exception {
         var methods = new StringBuilder("public static final class Sums {\n");
         for (int i = 0; i < bodies.size(); i++) {
@@ -69,7 +69,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void whatDoesNotFitIsAnError() throws Exception {
+    void overflowingArithmeticAndCastsThrow() throws Exception {
         var bodies =
                 List.of(
                         "return max + 1;",
@@ -108,7 +108,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void whatFitsIsAsEver() throws Exception {
+    void arithmeticWithoutOverflowIsUnchanged() throws Exception {
         var expected = new LinkedHashMap<String, String>();
         expected.put("return max - 1 + \" \" + (min + 1);", "2147483646 -2147483647");
         expected.put("int n = 0; for (int i = 0; i < 10; i++) n += i; return n;", "45");
@@ -122,7 +122,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void wrappingIsMeantWhereBitsAreMixed() throws Exception {
+    void wrapAroundIsAllowedInBitwiseOperationsAndHashCode() throws Exception {
         var expected = new LinkedHashMap<String, String>();
         expected.put("return max * 31 + two & 0xff;", "227");
         expected.put("return (max + (yes ? two : 1)) & -1;", "-2147483647");
@@ -138,7 +138,7 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void branchesMayYieldDifferentClassesOfTheModel() throws Exception {
+    void rewritingSupportsBranchesOfDifferentModelTypes() throws Exception {
         assertResults(
                 Map.of(
                         "record Yes(int n) {} record No() {} return yes ? new Yes(two + 1) : new"
@@ -149,16 +149,16 @@ class ExactArithmeticTest {
                         "3"));
     }
 
-    /// Counts, so that there is something to make exact.
+    /// A class with an addition, which the rewriter must change.
     @SuppressWarnings("UnusedMethod") // Only its code is read.
-    private record Counting(int count) {
+    private record WithAddition(int count) {
         int next() {
             return count + 1;
         }
     }
 
-    /// Has nothing that overflows.
-    private record Standing(int count) {}
+    /// A class without arithmetic, which the rewriter must leave unchanged.
+    private record WithoutArithmetic(int count) {}
 
     private static byte[] compiled(Class<?> type) throws IOException {
         var name = type.getName().substring(type.getPackageName().length() + 1) + ".class";
@@ -168,20 +168,20 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void whatTheCompilerWroteStaysBesideABuiltInClass(@TempDir Path folder) throws IOException {
+    void rewritingFolderKeepsOriginalOfEachChangedClass(@TempDir Path folder) throws IOException {
         var type = folder.resolve("Type.class");
         var before = folder.resolve("Type.compiled");
-        Files.write(type, compiled(Counting.class));
+        Files.write(type, compiled(WithAddition.class));
         for (int build = 0; build < 2; build++) {
             ExactArithmetic.main(new String[] {folder.toString()});
-            assertArrayEquals(compiled(Counting.class), Files.readAllBytes(before));
+            assertArrayEquals(compiled(WithAddition.class), Files.readAllBytes(before));
             assertArrayEquals(
-                    ExactArithmetic.in(compiled(Counting.class), getClass().getClassLoader()),
+                    ExactArithmetic.in(compiled(WithAddition.class), getClass().getClassLoader()),
                     Files.readAllBytes(type));
         }
-        Files.write(type, compiled(Standing.class));
+        Files.write(type, compiled(WithoutArithmetic.class));
         ExactArithmetic.main(new String[] {folder.toString()});
         assertFalse(Files.exists(before), "left from a build before");
-        assertArrayEquals(compiled(Standing.class), Files.readAllBytes(type));
+        assertArrayEquals(compiled(WithoutArithmetic.class), Files.readAllBytes(type));
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 /// Tests loader behaviour that requires a separate JVM, such as a missing compiler.
 class FreshJvmTest {
 
-    /// Loads the model that it is given and says what came of it.
+    /// Loads the model named by its argument, and prints the result.
     static final class Load {
 
         static void main(String[] args) {
@@ -38,19 +38,19 @@ class FreshJvmTest {
     }
 
     @Test
-    void aBuiltInProtocolNeedsNeitherCompilerNorParserNorSource() throws IOException {
-        var said = load(List.of("-Xlog:class+load:stdout"), "lamp-post");
-        assertTrue(said.contains("loaded lamp-post"), said);
-        assertFalse(said.contains("com.github.javaparser"), "the parser was loaded");
-        assertFalse(said.contains("com.sun.tools.javac"), "the compiler was loaded");
-        assertFalse(said.contains("ZipFileSystem"), "a source was looked for");
+    void builtInProtocolLoadsWithoutCompilerParserOrSource() throws IOException {
+        var output = load(List.of("-Xlog:class+load:stdout"), "lamp-post");
+        assertTrue(output.contains("loaded lamp-post"), output);
+        assertFalse(output.contains("com.github.javaparser"), "the parser was loaded");
+        assertFalse(output.contains("com.sun.tools.javac"), "the compiler was loaded");
+        assertFalse(output.contains("ZipFileSystem"), "a source was looked for");
     }
 
     @Test
-    void aJavaWithoutACompilerIsNamed() throws IOException {
+    void missingCompilerIsReportedOnlyWhenNeeded() throws IOException {
         var options = List.of("--limit-modules", "java.compiler,java.logging,jdk.zipfs");
-        var said = load(options, "lamp-post:stays-dark");
-        assertTrue(said.contains("refused the Java runtime at "), said);
+        var output = load(options, "lamp-post:stays-dark");
+        assertTrue(output.contains("refused the Java runtime at "), output);
         assertTrue(load(options, "lamp-post").contains("loaded lamp-post"));
     }
 }

@@ -25,14 +25,14 @@ class LibraryTest {
     }
 
     @Test
-    void theSummaryIsTheFirstSentence() {
+    void summaryIsFirstSentenceOfDocComment() {
         assertEquals(
                 "Lamps that are lit once, each by itself, e.g. at dusk; nobody puts one out.",
                 LAMP.summary());
     }
 
     @Test
-    void theVariantsAreReadFromTheFilesBesideTheClass() {
+    void variantsAreReadFromFilesNextToClass() {
         var variant = LAMP.variants().getFirst();
         assertEquals("stays-dark", variant.name());
         assertEquals(Optional.of("violated LitGlows 2"), variant.expect());
@@ -40,7 +40,7 @@ class LibraryTest {
     }
 
     @Test
-    void aBuiltInProtocolIsLoadedAsItIs() {
+    void builtInProtocolUsesPrecompiledClass() {
         var loaded = Loader.load("lamp-post");
         assertEquals(LampPost.class, loaded.model().type());
         assertEquals("LampPost.java", loaded.sources().files().getFirst().name());
@@ -48,7 +48,7 @@ class LibraryTest {
     }
 
     @Test
-    void aVariantIsTheChangedSourceCompiled() {
+    void variantOfBuiltInProtocolIsCompiledFromPatchedSource() {
         var loaded = Loader.load("lamp-post:stays-dark");
         assertEquals("lamp-post:stays-dark", loaded.name());
         assertEquals("stays-dark", loaded.variant().orElseThrow().name());

@@ -37,7 +37,7 @@ class LoaderTest {
         return Files.writeString(file, text).toString();
     }
 
-    private static String refusal(String spec) {
+    private static String errorMessage(String spec) {
         return assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
     }
 
@@ -50,8 +50,9 @@ class LoaderTest {
                     Toy.java,     ''
                     lower.java,   package a.b.c;
                     """)
-    void aJavaFileMayHaveAnyNameAndPackage(String name, String itsPackage) throws IOException {
-        var file = write(name, TOY.text().replace("package toys;", itsPackage));
+    void javaFileLoadsWithAnyFileNameAndPackage(String name, String packageDeclaration)
+            throws IOException {
+        var file = write(name, TOY.text().replace("package toys;", packageDeclaration));
         var loaded = Loader.load(file);
         assertEquals("toy", loaded.name());
         assertEquals(List.of(), loaded.warnings());
@@ -60,13 +61,13 @@ class LoaderTest {
     }
 
     @Test
-    void aByteOrderMarkAndTheLineEndsOfWindowsAreNoTrouble() throws IOException {
+    void fileWithByteOrderMarkAndCrLfLoads() throws IOException {
         var file = write("Toy.java", "\uFEFF" + TOY.text().replace("\n", "\r\n"));
         assertEquals("toy", Loader.load(file).name());
     }
 
     @Test
-    void aFolderOfSourcesIsOneModel() throws IOException {
+    void folderOfSourcesLoadsAsOneModel() throws IOException {
         var _ =
                 write(
                         "toys/Toy.java",
@@ -81,14 +82,14 @@ class LoaderTest {
     }
 
     @Test
-    void aMavenProjectStandsForItsMainSources() throws IOException {
+    void mavenProjectLoadsFromItsMainSources() throws IOException {
         var _ = write("src/main/java/toys/Toy.java", TOY.text());
         var _ = write("src/test/java/toys/ToyTest.java", "class ToyTest extends Missing {}\n");
         assertEquals("toy", Loader.load(folder.toString()).name());
     }
 
     @Test
-    void aJarIsLoadedWithTheSourcesInIt() throws IOException {
+    void jarWithSourcesLoadsWithoutWarnings() throws IOException {
         var jar = jar("toys.jar", TOY, Map.of("toys/Toy.java", TOY.text()));
         var loaded = Loader.load(jar.toString());
         assertEquals("toy", loaded.name());
@@ -113,7 +114,7 @@ class LoaderTest {
     }
 
     @Test
-    void theClassesOfAJarTellMistakesWithoutSources() throws IOException {
+    void mutableStateIsDetectedInJarWithoutSources() throws IOException {
         var faulty = ModelText.with("", "record Note(int[] cells) implements Message {}");
         var jar = jar("toys.jar", faulty, Map.of()).toString();
         var mistake = assertThrows(MistakeException.class, () -> Loader.load(jar)).mistake();
@@ -143,54 +144,55 @@ class LoaderTest {
     }
 
     @Test
-    void whatCannotBeReadIsNamed() throws IOException {
+    void missingOrUnreadableModelIsReportedWithCause() throws IOException {
         Files.createDirectory(folder.resolve("empty"));
         Files.write(folder.resolve("Latin.java"), new byte[] {'/', '/', (byte) 0xE9});
         assertTrue(
-                refusal(folder.resolve("None.java").toString())
+                errorMessage(folder.resolve("None.java").toString())
                         .startsWith("no such file: " + folder));
         assertTrue(
-                refusal(folder.resolve("none.jar").toString())
+                errorMessage(folder.resolve("none.jar").toString())
                         .startsWith("no such file: " + folder));
-        assertTrue(refusal(folder.resolve("empty").toString()).contains("no .java files"));
-        assertTrue(refusal(folder.resolve("Latin.java").toString()).contains("line 1: "));
-        assertTrue(refusal(write("bad.jar", "no jar")).startsWith("the jar cannot be read"));
+        assertTrue(errorMessage(folder.resolve("empty").toString()).contains("no .java files"));
+        assertTrue(errorMessage(folder.resolve("Latin.java").toString()).contains("line 1: "));
+        assertTrue(errorMessage(write("bad.jar", "no jar")).startsWith("the jar cannot be read"));
         assertTrue(
-                refusal(write("model.txt", "")).contains("not a model; specify a built-in name"));
+                errorMessage(write("model.txt", ""))
+                        .contains("not a model; specify a built-in name"));
     }
 
     @Test
-    void anUnknownNameListsWhatThereIsAndSuggestsTheNearest() {
+    void unknownNameListsChoicesAndSuggestsClosest() {
         assertEquals(
                 "no such model: lampost; choose one of [lamp-post]; did you mean lamp-post?",
-                refusal("lampost"));
-        assertEquals("no such model: raft; choose one of [lamp-post]", refusal("raft"));
+                errorMessage("lampost"));
+        assertEquals("no such model: raft; choose one of [lamp-post]", errorMessage("raft"));
         assertEquals(
                 "no such model: lamp; choose one of [lamp-post]; did you mean lamp-post?",
-                refusal("lamp:stays-dark"));
+                errorMessage("lamp:stays-dark"));
         assertEquals(
                 "no such variant of lamp-post: stay-dark; choose one of [stays-dark];"
                         + " did you mean stays-dark?",
-                refusal("lamp-post:stay-dark"));
+                errorMessage("lamp-post:stay-dark"));
     }
 
     @Test
-    void aModelIsOneProtocol() throws IOException {
-        var none = complaint(write("None.java", "class None {}"));
+    void sourcesWithZeroOrSeveralProtocolsAreRejected() throws IOException {
+        var none = firstDiagnostic(write("None.java", "class None {}"));
         assertTrue(none.contains("no class implements Protocol"), none);
         var _ = write("two/Toy.java", TOY.text());
         var _ = write("two/Doll.java", TOY.text().replace("Toy", "Doll"));
-        var several = complaint(folder.resolve("two").toString());
+        var several = firstDiagnostic(folder.resolve("two").toString());
         assertTrue(several.contains("protocols: [toys.Doll, toys.Toy]"), several);
     }
 
-    private static String complaint(String spec) {
+    private static String firstDiagnostic(String spec) {
         var thrown = assertThrows(LoadException.class, () -> Loader.load(spec));
         return thrown.diagnostics().getFirst().render();
     }
 
     @Test
-    void aLinkToAFolderIsAFolder() throws IOException {
+    void symbolicLinkToFolderIsFollowed() throws IOException {
         var _ = write("real/Toy.java", TOY.text());
         var link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("real"));
         assertEquals(
@@ -199,7 +201,7 @@ class LoaderTest {
     }
 
     @Test
-    void aFileThatNeedsAnotherBesideItTakesItAlong() throws IOException {
+    void referencedSiblingFileIsLoadedWithModel() throws IOException {
         var model = ModelText.with("", "record Note(Piece piece) implements Message {}");
         var file = write("Toy.java", model.text());
         var _ = write("Piece.java", "package toys;\nrecord Piece(int n) {}\n");
@@ -208,7 +210,7 @@ class LoaderTest {
     }
 
     @Test
-    void aProtocolIsFoundWithoutItsHyphens() {
+    void builtInNameMayOmitHyphens() {
         var library = Library.builtIn();
         for (var entry : library.entries()) {
             assertEquals(entry, library.entry(entry.name().replace("-", "")).orElseThrow());
@@ -216,17 +218,17 @@ class LoaderTest {
     }
 
     @Test
-    void whatAJarLacksIsNamed() throws IOException {
+    void classMissingFromJarIsNamedInError() throws IOException {
         var model = ModelText.with("", "record Note(Part part) implements Message {}");
         var part = new SourceFile("Part.java", "package toys;\nrecord Part(int n) {}\n");
         var classes = new HashMap<>(Compilation.of(List.of(model, part), List.of()).classes());
         classes.remove("toys.Part");
-        var refused = refusal(jar("toys.jar", classes, Map.of()).toString());
-        assertTrue(refused.contains("not found: toys/Part"), refused);
+        var message = errorMessage(jar("toys.jar", classes, Map.of()).toString());
+        assertTrue(message.contains("not found: toys/Part"), message);
     }
 
     @Test
-    void theVariantsOfAFileLieBesideIt() throws IOException {
+    void variantsAreFoundNextToModelFile() throws IOException {
         var file = write("Toy.java", TOY.text());
         var variant =
                 """
@@ -243,14 +245,15 @@ class LoaderTest {
         var loaded = Loader.load(file + ":starts-late");
         assertEquals("toy:starts-late", loaded.name());
         assertTrue(loaded.sources().files().getFirst().text().contains("late()"));
-        assertTrue(refusal(file + ":odd").contains("one of [broken, starts-late]"));
+        assertTrue(errorMessage(file + ":odd").contains("one of [broken, starts-late]"));
         assertEquals("toy:starts-late", Loader.load(folder + ":starts-late").name());
         assertTrue(
-                refusal(folder + ":odd").startsWith("the variant odd does not match the source"));
+                errorMessage(folder + ":odd")
+                        .startsWith("the variant odd does not match the source"));
     }
 
     @Test
-    void loadingAgainGivesNewClassesWithWhatChanged() throws IOException {
+    void reloadingEditedFileYieldsNewClasses() throws IOException {
         var file = write("Toy.java", TOY.text());
         var first = Loader.load(file);
         var _ = write("Toy.java", TOY.text().replace("@Default(\"2\")", "@Default(\"5\")"));
@@ -261,7 +264,7 @@ class LoaderTest {
     }
 
     @Test
-    void nothingKeepsTheClassesOfAModelThatNobodyHolds() {
+    void classLoaderOfUnreferencedModelIsCollected() {
         var loader = new WeakReference<>(loaderOfAnotherToy());
         for (int i = 0; i < 100 && loader.get() != null; i++) {
             System.gc();
@@ -276,7 +279,7 @@ class LoaderTest {
     }
 
     @Test
-    void nothingOfAModelRunsWhenItIsLoaded() {
+    void loadingDoesNotRunStaticInitializers() {
         var text =
                 ModelText.with(
                         "",
@@ -285,7 +288,7 @@ class LoaderTest {
     }
 
     @Test
-    void allMistakesAreCarriedTogether() {
+    void oneExceptionCarriesAllModellingErrors() {
         var faulty = ModelText.with("", "static int a; static int b; static int c;");
         var thrown = assertThrows(MistakeException.class, () -> Loader.compile(List.of(faulty)));
         assertEquals("a", thrown.mistake().site().member());
@@ -295,7 +298,7 @@ class LoaderTest {
     }
 
     @Test
-    void noSourcesAreNoModel() {
+    void emptySourceListIsRejected() {
         assertThrows(LoadException.class, () -> Loader.compile(List.of()));
     }
 }

@@ -28,38 +28,38 @@ class MistakeScanTest {
                 "ImpureSteps",
                 "ChangedState"
             })
-    void findsEveryMistakeOnItsLineAndNothingElse(String name) {
+    void scanReportsErrorsOnExactlyTheMarkedLines(String name) {
         var file = SourceReader.read(MODELS.resolve("mistaken/" + name + ".java"));
         var found =
                 ModelText.mistakesIn(file).stream()
-                        .map(mistake -> said(mistake.site().line(), mistake.kind()))
+                        .map(mistake -> describe(mistake.site().line(), mistake.kind()))
                         .toList();
-        assertEquals(String.join("\n", marked(file)), String.join("\n", found));
+        assertEquals(String.join("\n", expectedErrors(file)), String.join("\n", found));
     }
 
-    private static List<String> marked(SourceFile file) {
+    private static List<String> expectedErrors(SourceFile file) {
         var marks = new ArrayList<String>();
         for (int line = 1; line <= file.lines().size(); line++) {
             var parts = file.line(line).split("// ! ", -1);
             for (int i = 1; i < parts.length; i++) {
-                marks.add(said(line, Mistake.Kind.valueOf(parts[i].strip())));
+                marks.add(describe(line, Mistake.Kind.valueOf(parts[i].strip())));
             }
         }
         return marks;
     }
 
-    private static String said(int line, Mistake.Kind kind) {
+    private static String describe(int line, Mistake.Kind kind) {
         return line + " " + kind;
     }
 
     @Test
-    void findsNothingInAHealthyModel() {
+    void validModelHasNoErrors() {
         var file = SourceReader.read(MODELS.resolve("healthy/Healthy.java"));
         assertEquals(List.of(), ModelText.mistakesIn(file));
     }
 
     @Test
-    void aMistakeSaysTheRuleTheValuesAndTheUsualCause() {
+    void errorIncludesRuleLocationAndRemedy() {
         var model = ModelText.with("", "record Note(int[] cells) implements Message {}");
         var mistake = ModelText.mistakesIn(model).getFirst();
         assertEquals(
@@ -71,7 +71,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void namesTheFileThatEachMistakeIsIn() {
+    void errorsInSecondFileAreLocatedInThatFile() {
         var model = ModelText.with("", "record Note(Extra extra) implements Message {}");
         var extra =
                 new SourceFile(
@@ -93,7 +93,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void aTypeOfThePackageHidesOneImportedInBulk() {
+    void typeInSamePackageShadowsWildcardImport() {
         var members =
                 """
                 record Roll(Random die) implements Message {
@@ -109,7 +109,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void aModuleImportBringsClocksToo() {
+    void clockUsedThroughModuleImportIsDetected() {
         var model =
                 ModelText.with(
                         "import module java.base;", "static final Instant START = Instant.now();");
@@ -117,7 +117,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void aBadlyWrittenProtocolIsToldWithTheRest() {
+    void malformedActionIsReportedTogetherWithOtherErrors() {
         var model =
                 ModelText.with(
                         "",
@@ -138,7 +138,7 @@ class MistakeScanTest {
     }
 
     @Test
-    void aFileThatTheParserDoesNotKnowIsAWarningAndNotAnError() {
+    void syntaxUnsupportedByScannerCausesOnlyWarning() {
         var model =
                 ModelText.with("", "static int f() { enum Way { UP } return Way.UP.ordinal(); }");
         var warning = Loader.compile(List.of(model)).warnings().getFirst();

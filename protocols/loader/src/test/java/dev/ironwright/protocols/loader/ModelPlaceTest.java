@@ -22,7 +22,7 @@ class ModelPlaceTest {
     }
 
     @Test
-    void aFolderHidesNoBuiltInName() {
+    void builtInNameTakesPrecedenceOverFolder() {
         assertEquals(Optional.of("lamp-post"), ModelPlace.in(folder, "lamp-post"));
         assertEquals(Optional.of("lamp-post:broken"), ModelPlace.in(folder, "lamp-post:broken"));
         assertEquals(
@@ -31,19 +31,19 @@ class ModelPlaceTest {
     }
 
     @Test
-    void aFileIsNamedByItsWholePathAndKeepsItsVariant() {
-        var whole = folder.resolve("Ticket.java").toString();
-        assertEquals(Optional.of(whole), ModelPlace.in(folder, "Ticket.java"));
-        assertEquals(Optional.of(whole + ":bug"), ModelPlace.in(folder, "Ticket.java:bug"));
+    void fileResolvesToAbsolutePathAndKeepsVariant() {
+        var absolutePath = folder.resolve("Ticket.java").toString();
+        assertEquals(Optional.of(absolutePath), ModelPlace.in(folder, "Ticket.java"));
+        assertEquals(Optional.of(absolutePath + ":bug"), ModelPlace.in(folder, "Ticket.java:bug"));
         assertEquals(Optional.empty(), ModelPlace.in(folder, "Other.java:bug"));
     }
 
     @Test
-    void aModelThatIsNotHereIsLookedForBesideTheFileThatNamesIt() {
+    void missingModelIsSearchedNextToTraceFile() {
         var trace = folder.resolve("bug.itf.json");
-        var whole = folder.resolve("Ticket.java").toString();
-        assertEquals(whole, ModelPlace.beside(trace, "Ticket.java"));
-        assertEquals(whole + ":bug", ModelPlace.beside(trace, "/elsewhere/Ticket.java:bug"));
+        var absolutePath = folder.resolve("Ticket.java").toString();
+        assertEquals(absolutePath, ModelPlace.beside(trace, "Ticket.java"));
+        assertEquals(absolutePath + ":bug", ModelPlace.beside(trace, "/elsewhere/Ticket.java:bug"));
         assertEquals("Other.java", ModelPlace.beside(trace, "Other.java"));
     }
 }

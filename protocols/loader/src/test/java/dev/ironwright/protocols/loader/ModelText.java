@@ -12,7 +12,7 @@ public final class ModelText {
 
     private ModelText() {}
 
-    /// A healthy model with these members besides, and these imports.
+    /// Returns a valid model with additional imports and members.
     public static SourceFile with(String imports, String members) {
         return new SourceFile(
                 "Toy.java",
@@ -38,7 +38,7 @@ public final class ModelText {
                         .formatted(imports, members));
     }
 
-    /// The mistakes that loading these finds; none when they load.
+    /// Returns the modelling errors that loading these files reports.
     static List<Mistake> mistakesIn(SourceFile... files) {
         try {
             var _ = Loader.compile(List.of(files));

@@ -37,10 +37,11 @@ class ProjectLoadingTest {
         return Files.writeString(file, text).toString();
     }
 
-    private String source(String set, String home, String name, String text) throws IOException {
+    private String source(String set, String packageName, String name, String text)
+            throws IOException {
         return write(
-                "src/%s/java/%s/%s.java".formatted(set, home, name),
-                "package %s;\nimport dev.ironwright.protocols.*;\n%s".formatted(home, text));
+                "src/%s/java/%s/%s.java".formatted(set, packageName, name),
+                "package %s;\nimport dev.ironwright.protocols.*;\n%s".formatted(packageName, text));
     }
 
     private String toy() throws IOException {
@@ -56,7 +57,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void aTestModelUsesMainSourcesAndTheirImpurityIsAWarning() throws IOException {
+    void impureHelperFromMainSourcesCausesOnlyWarning() throws IOException {
         source(
                 "main",
                 "core",
@@ -110,14 +111,14 @@ class ProjectLoadingTest {
                 "true>Gone.x()",
                 "record>/* record"
             })
-    void aBrokenClaimIsAnError(String edit) throws IOException {
+    void claimThatDoesNotCompileFailsLoading(String edit) throws IOException {
         var model = toy();
         var change = edit.split(">", 2);
-        for (var home : List.of("toys", "checks")) {
+        for (var packageName : List.of("toys", "checks")) {
             var file =
                     source(
                             "main",
-                            home,
+                            packageName,
                             "Small",
                             "import toys.*;" + SMALL.replace(change[0], change[1]));
             var thrown = assertThrows(LoadException.class, () -> Loader.load(model));
@@ -138,14 +139,14 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void aClaimWithoutItsInterfaceIsAnError() throws IOException {
+    void claimWithoutImplementsClauseIsRejected() throws IOException {
         source("main", "toys", "Small", SMALL.replace("implements Invariant", ""));
         var model = toy();
         assertThrows(MistakeException.class, () -> Loader.load(model));
     }
 
     @Test
-    void brokenSiblingsAndUnattachedClaimsAreWarnings() throws IOException {
+    void brokenSiblingFileAndUnrelatedClaimCauseWarnings() throws IOException {
         var note = source("main", "toys", "Note", "class Note { int x = ; }");
         var claim =
                 source(
@@ -159,7 +160,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void aClaimInAnotherEncodingIsAnError() throws IOException {
+    void claimFileInUnsupportedEncodingFailsLoading() throws IOException {
         var file = Path.of(source("main", "toys", "Small", SMALL + "// é"));
         Files.writeString(file, Files.readString(file), StandardCharsets.ISO_8859_1);
         var model = toy();
@@ -191,7 +192,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void librariesTravelWithAPortableInstance() throws IOException {
+    void portableInstanceIncludesLibraryClasses() throws IOException {
         var jar = folder.resolve("rules.jar");
         try (var out = Files.newOutputStream(jar)) {
             ModelJar.write(List.of(new SourceFile("Rules.java", "package core;" + RULES)), out);

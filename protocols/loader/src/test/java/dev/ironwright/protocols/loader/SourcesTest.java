@@ -57,7 +57,7 @@ class SourcesTest {
     }
 
     @Test
-    void aTypeIsLocatedWithItsCommentAndAnnotations() throws ClassNotFoundException {
+    void spanOfTypeIncludesDocCommentAndAnnotations() throws ClassNotFoundException {
         var text = text(LOADED.sources().locate(nested("Note")).orElseThrow());
         assertTrue(text.startsWith("    /// A note,"), text);
         assertTrue(text.contains("@SuppressWarnings"), text);
@@ -66,7 +66,7 @@ class SourcesTest {
     }
 
     @Test
-    void docCommentsComeWithoutWhatMarksThem() throws ClassNotFoundException {
+    void docTextOmitsCommentMarkers() throws ClassNotFoundException {
         var sources = LOADED.sources();
         assertEquals(
                 Optional.of("A note,\non two lines.\n\n- a list"), sources.doc(nested("Note")));
@@ -87,7 +87,7 @@ class SourcesTest {
                     Plain,     '',     'record Plain() {}'
                     Plain,     absent, 'record Plain() {}'
                     """)
-    void aSiteWithoutALineIsLocatedByItsMember(String type, String member, String expected)
+    void errorSiteWithoutLineIsLocatedByMemberName(String type, String member, String expected)
             throws ClassNotFoundException {
         var site = Mistake.Site.of(nested(type), member);
         var text = text(LOADED.sources().locate(site).orElseThrow());
@@ -96,13 +96,13 @@ class SourcesTest {
     }
 
     @Test
-    void aSiteWithALineIsThatLine() {
+    void errorSiteWithLineIsLocatedAtThatLine() {
         var site = new Mistake.Site("toys.Toy", "setup", 4, Optional.empty(), Optional.empty());
         assertEquals(Optional.of(new Span(TOY, 4, 4)), LOADED.sources().locate(site));
     }
 
     @Test
-    void aLocalClassIsLocatedByTheOneAroundIt() {
+    void localClassIsLocatedAtEnclosingType() {
         var name = "toys.Toy$Plain$1Inner";
         var site = new Mistake.Site(name, "", 0, Optional.empty(), Optional.empty());
         var text = text(LOADED.sources().locate(site).orElseThrow());
@@ -110,14 +110,14 @@ class SourcesTest {
     }
 
     @Test
-    void whatIsDeclaredElsewhereIsNotLocated() {
+    void typeOutsideSourcesHasNoLocation() {
         assertEquals(Optional.empty(), LOADED.sources().locate(String.class));
         assertEquals(
                 Optional.empty(), LOADED.sources().locate(Mistake.Site.of(String.class, "chars")));
     }
 
     @Test
-    void aMistakeFoundLaterGetsItsLine() throws ClassNotFoundException {
+    void missingLineOfErrorIsFilledInFromSources() throws ClassNotFoundException {
         var mistake =
                 new Mistake(
                         Mistake.Kind.NO_DOMAIN,
@@ -129,7 +129,7 @@ class SourcesTest {
     }
 
     @Test
-    void filesAreReadOnceAndWhenSomebodyAsks() {
+    void filesAreReadLazilyAndOnlyOnce() {
         var reads = new AtomicInteger();
         var sources =
                 new Sources(() -> {
@@ -143,7 +143,7 @@ class SourcesTest {
     }
 
     @Test
-    void aFileThatDoesNotParseIsStillLocatedInPart() {
+    void typeIsLocatedDespiteParseErrorInItsFile() {
         var text =
                 "class A {\n    record B() {}\n    void f() { enum E { X } }\n    record C() {}\n}";
         var sources = Sources.of(List.of(new SourceFile("A.java", text)));

@@ -13,7 +13,7 @@ import java.util.Map;
 
 class StateExpressionTest {
 
-    private static final SourceFile BESIDE =
+    private static final SourceFile PAIR =
             new SourceFile("Pair.java", "package toys; record Pair(int first, int second) {}");
 
     private static final Loaded TOY =
@@ -26,7 +26,7 @@ class StateExpressionTest {
                                         private static int twice(int n) { return 2 * n; }
                                         static Pair pair(Host host) { return new Pair(host.n, MOST); }
                                     """),
-                            BESIDE));
+                            PAIR));
 
     private static Object value(String text, int n) throws ReflectiveOperationException {
         var type = Class.forName("toys.Toy$Host", true, TOY.model().type().getClassLoader());
@@ -47,7 +47,7 @@ class StateExpressionTest {
                 "List.of(host0).stream().map(h -> h.n).toList() | [3]",
                 "host0.equals(new Host(3)) | true"
             })
-    void anExpressionMeansWhatItMeansInTheModel(String text, String expected)
+    void expressionIsEvaluatedInScopeOfProtocolClass(String text, String expected)
             throws ReflectiveOperationException {
         assertEquals(expected, value(text, 3));
     }
@@ -63,13 +63,13 @@ class StateExpressionTest {
                 "System.nanoTime() | System.nanoTime",
                 "new Object() {} | cannot declare a class"
             })
-    void whatIsWrongIsSaid(String text, String expected) {
+    void invalidExpressionIsRejectedWithReason(String text, String expected) {
         var thrown = assertThrows(LoadException.class, () -> value(text, 3));
         assertTrue(thrown.getMessage().contains(expected), thrown.getMessage());
     }
 
     @Test
-    void whatOverflowsThrowsAsInAModel() {
+    void overflowInExpressionThrows() {
         assertThrows(ArithmeticException.class, () -> value("host0.n + Integer.MAX_VALUE", 3));
     }
 }

@@ -53,7 +53,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void whatStandsInTheSameFileCounts() throws IOException {
+    void topLevelActionsAndClaimsInProtocolFileAreIncluded() throws IOException {
         var loaded = Loader.load(writeToy(SMALL + WAIT));
         assertTrue(claims(loaded).contains("Small"));
         assertTrue(actions(loaded).contains("Wait"));
@@ -61,7 +61,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void whatStandsInTheSameFolderCountsForTheFileAndForTheFolder() throws IOException {
+    void actionsAndClaimsInSiblingFileAreIncluded() throws IOException {
         var file = writeToy("");
         var claims = write("More.java", HEAD + "interface More { " + SMALL + "}\n" + WAIT);
         for (var spec : List.of(file, folder.toString())) {
@@ -74,7 +74,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void actionsOfAnInterfaceThatIsNotImplementedAreNamed() throws IOException {
+    void actionInUnimplementedInterfaceCausesWarning() throws IOException {
         var loaded = Loader.load(writeToy("interface Slow {\n" + WAIT + "}\n"));
         var warning = loaded.warnings().getFirst();
         assertTrue(warning.message().contains("action Wait is left out"), warning.message());
@@ -83,7 +83,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void aFileThatDoesNotCompileWithTheModelIsAnError() throws IOException {
+    void siblingClaimThatDoesNotCompileFailsLoading() throws IOException {
         var file = writeToy("");
         var other = write("More.java", HEAD + SMALL.replace("n()", "m()"));
         var error =
@@ -93,7 +93,7 @@ class UnnestedRecordsTest {
     }
 
     @Test
-    void anotherProtocolBesideItKeepsItsOwn() throws IOException {
+    void claimsOfSiblingProtocolAreNotIncluded() throws IOException {
         var file = writeToy("");
         var _ =
                 write(
@@ -118,7 +118,7 @@ class UnnestedRecordsTest {
                     record Lost() { Outcome<Host> step(Host self, Local at) { return null; } }      | a HostAction
                     record Lost() { Lost after(Ghost.HostStep step) { return this; } }              | a Ghost
                     """)
-    void whatDoesNotSayWhatItIsIsNamed(String record, String kind) {
+    void recordMissingItsImplementsClauseIsRejected(String record, String kind) {
         var model = ModelText.with("import java.util.*;", record);
         var thrown = assertThrows(MistakeException.class, () -> Loader.compile(List.of(model)));
         var mistake = thrown.mistake();
@@ -136,7 +136,7 @@ class UnnestedRecordsTest {
                 "record Rule(int n) { boolean holds() { return n > 0; } }"
                         + " static boolean all() { return new Rule(1).holds(); }"
             })
-    void aHelperIsNoForgottenClaim(String records) {
+    void helperRecordWithClaimLikeMethodsIsAccepted(String records) {
         var model = ModelText.with("import java.util.*;", records);
         assertEquals(List.of(), Loader.compile(List.of(model)).warnings());
     }

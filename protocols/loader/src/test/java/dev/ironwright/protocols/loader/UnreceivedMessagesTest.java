@@ -29,7 +29,7 @@ class UnreceivedMessagesTest {
     }
 
     @Test
-    void itIsNamedWithItsLine() {
+    void unreceivedMessageCausesWarningAtItsDeclaration() {
         var warning = warnings("").getFirst();
         assertTrue(warning.message().contains("Hello is sent but never received"));
         assertTrue(warning.sourceLine().contains("record Hello"), warning.render());
@@ -67,7 +67,7 @@ class UnreceivedMessagesTest {
                 }
                 """
             })
-    void whatIsReadIsNotWarnedOf(String reader) {
+    void messageReadByActionClaimOrGhostCausesNoWarning(String reader) {
         assertEquals(List.of(), warnings(reader));
     }
 }

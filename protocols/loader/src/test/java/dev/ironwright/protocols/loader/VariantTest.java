@@ -39,12 +39,12 @@ class VariantTest {
         return patch(text).applyTo(List.of(SOURCE)).getFirst().text();
     }
 
-    private static List<Diagnostic> complaints(String text) {
+    private static List<Diagnostic> errors(String text) {
         return assertThrows(LoadException.class, () -> applied(text)).diagnostics();
     }
 
     @Test
-    void theHeaderSaysTheStoryTheVerdictAndTheBounds() {
+    void headerIsParsedIntoDescriptionVerdictAndBounds() {
         var variant =
                 patch(
                                 """
@@ -70,7 +70,7 @@ class VariantTest {
     }
 
     @Test
-    void hunksAreFoundWhateverTheIndentationAndIndentedAsTheSource() {
+    void hunksMatchAnyIndentationAndAreReindented() {
         assertEquals(
                 """
                 class Toy {
@@ -100,29 +100,28 @@ class VariantTest {
     }
 
     @Test
-    void anEmptyLineMayBeLookedForAndWritten() {
+    void hunkCanMatchAndInsertEmptyLines() {
         assertEquals(
                 SOURCE.text().replace("    }\n\n", "    }\n    // here\n\n"),
                 applied("- }\n-\n+ }\n+ // here\n+\n"));
     }
 
     @Test
-    void aHunkThatMatchesNothingOrTwiceIsNamed() {
-        var complaints = complaints("Story.\n\n- return 5;\n+ return 6;\n\n- }\n+ };\n");
-        assertEquals(List.of(3, 6), complaints.stream().map(Diagnostic::line).toList());
-        assertEquals("Toy.odd.variant", complaints.getFirst().file());
-        assertTrue(complaints.get(0).message().contains("occur 0 times"), complaints::toString);
+    void hunkWithZeroOrSeveralMatchesIsRejected() {
+        var errors = errors("Story.\n\n- return 5;\n+ return 6;\n\n- }\n+ };\n");
+        assertEquals(List.of(3, 6), errors.stream().map(Diagnostic::line).toList());
+        assertEquals("Toy.odd.variant", errors.getFirst().file());
+        assertTrue(errors.get(0).message().contains("occur 0 times"), errors::toString);
         assertTrue(
-                complaints.get(1).message().contains("at [Toy.java:4, Toy.java:8, Toy.java:9]"),
-                complaints::toString);
+                errors.get(1).message().contains("at [Toy.java:4, Toy.java:8, Toy.java:9]"),
+                errors::toString);
     }
 
     @Test
-    void hunksThatOverlapAreNamed() {
-        var complaints =
-                complaints(
-                        "- int one() {\n- return 1;\n+ int one() {\n\n- return 1;\n+ return 2;\n");
-        assertTrue(complaints.getFirst().message().contains("same lines"), complaints::toString);
+    void overlappingHunksAreRejected() {
+        var errors =
+                errors("- int one() {\n- return 1;\n+ int one() {\n\n- return 1;\n+ return 2;\n");
+        assertTrue(errors.getFirst().message().contains("same lines"), errors::toString);
     }
 
     @ParameterizedTest(name = "line {1}: {2}")
@@ -136,9 +135,9 @@ class VariantTest {
                     - return 1;~return 2;           | 2 | unexpected line in a hunk
                     Story.~set: acceptors~- a~+ b   | 2 | the setting has no value
                     """)
-    void aVariantThatCannotBeReadIsNamedWithItsLine(String text, int line, String rule) {
-        var complaint = complaints(text.replace('~', '\n')).getFirst();
-        assertEquals(line, complaint.line());
-        assertTrue(complaint.message().startsWith(rule), complaint::render);
+    void malformedVariantIsRejectedWithLineNumber(String text, int line, String rule) {
+        var error = errors(text.replace('~', '\n')).getFirst();
+        assertEquals(line, error.line());
+        assertTrue(error.message().startsWith(rule), error::render);
     }
 }

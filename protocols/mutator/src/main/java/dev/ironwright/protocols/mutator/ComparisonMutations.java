@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// with `n / 2`, and replaces `allMatch` with `anyMatch`.
 final class ComparisonMutations {
 
-    private static final Map<BinaryExpr.Operator, BinaryExpr.Operator> NEXT =
+    private static final Map<BinaryExpr.Operator, BinaryExpr.Operator> OFF_BY_ONE =
             Map.of(
                     BinaryExpr.Operator.LESS, BinaryExpr.Operator.LESS_EQUALS,
                     BinaryExpr.Operator.LESS_EQUALS, BinaryExpr.Operator.LESS,
@@ -30,7 +30,7 @@ final class ComparisonMutations {
     private ComparisonMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
-        var binaries = body.all(BinaryExpr.class).stream().filter(each -> !steersLoop(each));
+        var binaries = body.all(BinaryExpr.class).stream().filter(each -> !isInLoopHeader(each));
         return Stream.concat(
                 binaries.flatMap(each -> edits(each, body)),
                 body.all(MethodCallExpr.class).stream()
@@ -44,26 +44,27 @@ final class ComparisonMutations {
                                         "anyMatch")));
     }
 
-    /// A loop that goes on once more is a mistake of another kind.
-    private static boolean steersLoop(BinaryExpr comparison) {
+    /// Returns true if the expression is in the header of a `for` or `while` loop. These are
+    /// not mutated, because an extra iteration is not a protocol error.
+    private static boolean isInLoopHeader(BinaryExpr comparison) {
         return outermost(comparison)
                 .getParentNode()
-                .filter(in -> in instanceof ForStmt || in instanceof WhileStmt)
+                .filter(parent -> parent instanceof ForStmt || parent instanceof WhileStmt)
                 .isPresent();
     }
 
-    /// The whole expression that this is a part of.
+    /// Returns the outermost expression that contains the given one.
     private static Node outermost(Expression part) {
         return part.getParentNode()
                 .filter(Expression.class::isInstance)
-                .map(in -> outermost((Expression) in))
+                .map(parent -> outermost((Expression) parent))
                 .orElse(part);
     }
 
     private static Stream<Edit> edits(BinaryExpr binary, TargetMethod body) {
-        var next = Optional.ofNullable(NEXT.get(binary.getOperator()));
+        var next = Optional.ofNullable(OFF_BY_ONE.get(binary.getOperator()));
         if (next.isPresent()) {
-            return Stream.of(operator(binary, next.get(), body));
+            return Stream.of(replaceOperator(binary, next.get(), body));
         }
         if (isMajority(binary)) {
             var half = body.text().of(binary.getLeft());
@@ -71,13 +72,13 @@ final class ComparisonMutations {
                     Edit.replace(
                             Kind.QUORUM, "counts one less than a majority", body, binary, half));
         }
-        return isGuardOfSameness(binary, body)
+        return isEqualityGuard(binary, body)
                 ? Stream.of(BinaryExpr.Operator.LESS, BinaryExpr.Operator.GREATER)
-                        .map(operator -> operator(binary, operator, body))
+                        .map(operator -> replaceOperator(binary, operator, body))
                 : Stream.of();
     }
 
-    private static Edit operator(
+    private static Edit replaceOperator(
             BinaryExpr binary, BinaryExpr.Operator operator, TargetMethod body) {
         var content = body.text().file().text();
         int begin = body.text().end(binary.getLeft());
@@ -93,7 +94,7 @@ final class ComparisonMutations {
                 between.replace(old, operator.asString()));
     }
 
-    /// True of `… / 2 + 1`.
+    /// Returns true for an expression of the form `n / 2 + 1`.
     private static boolean isMajority(BinaryExpr binary) {
         return binary.getOperator() == BinaryExpr.Operator.PLUS
                 && binary.getRight().toString().equals("1")
@@ -104,23 +105,24 @@ final class ComparisonMutations {
                         .isPresent();
     }
 
-    /// True of `if (a != b) return skip(…)`, where a and b may be numbers: then older or newer ones
-    /// may be let in.
-    private static boolean isGuardOfSameness(BinaryExpr binary, TargetMethod body) {
+    /// Returns true for the comparison in a guard such as `if (a != b) return skip(…)`, if its
+    /// operands may be numbers. Replacing it with `<` or `>` admits newer or older values.
+    private static boolean isEqualityGuard(BinaryExpr binary, TargetMethod body) {
         return binary.getOperator() == BinaryExpr.Operator.NOT_EQUALS
                 && Stream.of(binary.getLeft(), binary.getRight())
-                        .noneMatch(ComparisonMutations::isNoNumber)
-                && guards(binary, body);
+                        .noneMatch(ComparisonMutations::isNonNumeric)
+                && isInGuard(binary, body);
     }
 
-    private static boolean guards(BinaryExpr binary, TargetMethod body) {
+    private static boolean isInGuard(BinaryExpr binary, TargetMethod body) {
         return outermost(binary)
                 .getParentNode()
-                .filter(in -> in instanceof IfStmt guard && GuardMutations.isGuard(guard, body))
+                .filter(parent ->
+                        parent instanceof IfStmt guard && GuardMutations.isGuard(guard, body))
                 .isPresent();
     }
 
-    private static boolean isNoNumber(Expression expression) {
+    private static boolean isNonNumeric(Expression expression) {
         return expression.isNullLiteralExpr()
                 || expression.isBooleanLiteralExpr()
                 || expression.isStringLiteralExpr()

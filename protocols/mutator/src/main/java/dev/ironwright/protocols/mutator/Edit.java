@@ -27,10 +27,10 @@ record Edit(Kind kind, String what, TargetMethod body, int begin, int end, Strin
         int lineStart = content.lastIndexOf('\n', begin - 1) + 1;
         int newline = content.indexOf('\n', end);
         int lineEnd = newline < 0 ? content.length() : newline + 1;
-        boolean alone =
+        boolean isAloneOnItsLines =
                 content.substring(lineStart, begin).isBlank()
                         && content.substring(end, lineEnd).isBlank();
-        return alone
+        return isAloneOnItsLines
                 ? new Edit(kind, what, body, lineStart, lineEnd, "")
                 : new Edit(kind, what, body, begin, end, "");
     }
@@ -43,23 +43,23 @@ record Edit(Kind kind, String what, TargetMethod body, int begin, int end, Strin
                 file.name(), text.substring(0, begin) + replacement + text.substring(end));
     }
 
-    /// The line, from 1, where it begins.
+    /// Returns the 1-based line on which the edit begins.
     int line() {
         return 1 + newlines(body.text().file().text().substring(0, begin));
     }
 
-    /// The lines that it changes, as they were.
+    /// Returns the changed lines before the edit.
     List<String> oldLines() {
         var changed = body.text().file().text().substring(begin, end);
         int last = changed.endsWith("\n") ? newlines(changed) : newlines(changed) + 1;
         return body.text().file().lines().subList(line() - 1, line() - 1 + last);
     }
 
-    /// The lines that come instead.
+    /// Returns the changed lines after the edit.
     List<String> newLines() {
         var lines = applied().lines();
-        int more = lines.size() - body.text().file().lines().size();
-        return lines.subList(line() - 1, line() - 1 + oldLines().size() + more);
+        int addedLines = lines.size() - body.text().file().lines().size();
+        return lines.subList(line() - 1, line() - 1 + oldLines().size() + addedLines);
     }
 
     private static int newlines(String text) {

@@ -17,38 +17,40 @@ import java.util.stream.Stream;
 /// this;`, and by removing single operands of `&&` and `||` conditions.
 final class GuardMutations {
 
-    private static final Set<String> REFUSALS = Set.of("skip", "stay");
+    private static final Set<String> NO_CHANGE_METHODS = Set.of("skip", "stay");
 
     private GuardMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
-        var whole = body.all(IfStmt.class).stream().filter(each -> isGuard(each, body));
+        var guards = body.all(IfStmt.class).stream().filter(each -> isGuard(each, body));
         var parts = body.all(IfStmt.class).stream().map(IfStmt::getCondition);
         var choices = body.all(ConditionalExpr.class).stream();
         return Stream.of(
-                        whole.map(guard -> Edit.remove(Kind.GUARD, "drops the guard", body, guard)),
-                        parts.flatMap(condition -> parts(condition, body)),
-                        choices.flatMap(choice -> choice(choice, body)))
+                        guards.map(
+                                guard -> Edit.remove(Kind.GUARD, "drops the guard", body, guard)),
+                        parts.flatMap(condition -> dropEachOperand(condition, body)),
+                        choices.flatMap(choice -> mutateConditional(choice, body)))
                 .flatMap(edits -> edits);
     }
 
-    /// True when the statement does nothing but refuse to go on.
+    /// Returns true if the `if` statement only returns early, without changing the state.
     static boolean isGuard(IfStmt statement, TargetMethod body) {
         return statement.getElseStmt().isEmpty()
-                && returned(statement.getThenStmt())
-                        .filter(value -> isRefusal(value, body))
+                && returnedValue(statement.getThenStmt())
+                        .filter(value -> leavesStateUnchanged(value, body))
                         .isPresent();
     }
 
-    private static Optional<Expression> returned(Statement statement) {
+    private static Optional<Expression> returnedValue(Statement statement) {
         if (statement.isBlockStmt() && statement.asBlockStmt().getStatements().size() == 1) {
-            return returned(statement.asBlockStmt().getStatement(0));
+            return returnedValue(statement.asBlockStmt().getStatement(0));
         }
         return statement.toReturnStmt().flatMap(each -> each.getExpression());
     }
 
-    /// True of `skip(…)`, `stay()`, and of what the method began with.
-    private static boolean isRefusal(Expression value, TargetMethod body) {
+    /// Returns true if a returned value leaves the state unchanged: `skip(…)`, `stay()`, or
+    /// the method's own input.
+    private static boolean leavesStateUnchanged(Expression value, TargetMethod body) {
         if (body.isUnchanged(value)) {
             return true;
         }
@@ -56,29 +58,30 @@ final class GuardMutations {
             return false;
         }
         var call = value.asMethodCallExpr();
-        return REFUSALS.contains(call.getNameAsString())
+        return NO_CHANGE_METHODS.contains(call.getNameAsString())
                 || call.getNameAsString().equals("to")
                         && call.getArguments().stream().allMatch(body::isUnchanged);
     }
 
-    private static Stream<Edit> choice(ConditionalExpr choice, TargetMethod body) {
-        if (isRefusal(choice.getThenExpr(), body)) {
-            return Stream.of(always(choice, choice.getElseExpr(), body));
+    private static Stream<Edit> mutateConditional(ConditionalExpr choice, TargetMethod body) {
+        if (leavesStateUnchanged(choice.getThenExpr(), body)) {
+            return Stream.of(keepBranch(choice, choice.getElseExpr(), body));
         }
-        if (isRefusal(choice.getElseExpr(), body)) {
-            return Stream.of(always(choice, choice.getThenExpr(), body));
+        if (leavesStateUnchanged(choice.getElseExpr(), body)) {
+            return Stream.of(keepBranch(choice, choice.getThenExpr(), body));
         }
         return Stream.of();
     }
 
-    private static Edit always(ConditionalExpr choice, Expression kept, TargetMethod body) {
+    private static Edit keepBranch(ConditionalExpr choice, Expression kept, TargetMethod body) {
         var text = body.text().of(kept);
         return Edit.replace(Kind.GUARD, "drops the guard", body, choice, text);
     }
 
-    /// The condition without one of its parts.
-    private static Stream<Edit> parts(Expression condition, TargetMethod body) {
-        if (!condition.isBinaryExpr() || !isJunction(condition.asBinaryExpr().getOperator())) {
+    /// Returns one edit for each operand of an `&&` or `||` condition, which removes that
+    /// operand.
+    private static Stream<Edit> dropEachOperand(Expression condition, TargetMethod body) {
+        if (!condition.isBinaryExpr() || !isAndOr(condition.asBinaryExpr().getOperator())) {
             return Stream.of();
         }
         var operator = condition.asBinaryExpr().getOperator();
@@ -87,25 +90,25 @@ final class GuardMutations {
                 .mapToObj(i -> {
                     var kept = new ArrayList<>(parts);
                     kept.remove(i);
-                    var words = kept.stream().map(body.text()::of).toList();
-                    var text = String.join(" " + operator.asString() + " ", words);
+                    var operandTexts = kept.stream().map(body.text()::of).toList();
+                    var text = String.join(" " + operator.asString() + " ", operandTexts);
                     return Edit.replace(
                             Kind.GUARD, "drops a part of the condition", body, condition, text);
                 });
     }
 
-    private static boolean isJunction(BinaryExpr.Operator operator) {
+    private static boolean isAndOr(BinaryExpr.Operator operator) {
         return operator == BinaryExpr.Operator.OR || operator == BinaryExpr.Operator.AND;
     }
 
-    private static List<Expression> operands(Expression in, BinaryExpr.Operator operator) {
-        if (in.isBinaryExpr() && in.asBinaryExpr().getOperator() == operator) {
-            var binary = in.asBinaryExpr();
+    private static List<Expression> operands(Expression expression, BinaryExpr.Operator operator) {
+        if (expression.isBinaryExpr() && expression.asBinaryExpr().getOperator() == operator) {
+            var binary = expression.asBinaryExpr();
             return Stream.concat(
                             operands(binary.getLeft(), operator).stream(),
                             operands(binary.getRight(), operator).stream())
                     .toList();
         }
-        return List.of(in);
+        return List.of(expression);
     }
 }

@@ -12,10 +12,10 @@ final class Hunk {
     private final List<SourceFile> files;
     private final List<String> before;
     private final List<String> after;
-    private int begin;
+    private int commonPrefix;
 
-    /// How many lines at the end are the same.
-    private int same;
+    /// The number of unchanged lines after the hunk.
+    private int commonSuffix;
 
     /// @param files of the model itself
     Hunk(List<SourceFile> files, Mutant mutant) {
@@ -28,34 +28,36 @@ final class Hunk {
         before = files.get(changed).lines();
         after = mutant.sources().get(changed).lines();
         int shorter = Math.min(before.size(), after.size());
-        while (begin < shorter && before.get(begin).equals(after.get(begin))) {
-            begin++;
+        while (commonPrefix < shorter && before.get(commonPrefix).equals(after.get(commonPrefix))) {
+            commonPrefix++;
         }
-        while (same < shorter - begin && fromEnd(before, same).equals(fromEnd(after, same))) {
-            same++;
+        while (commonSuffix < shorter - commonPrefix
+                && fromEnd(before, commonSuffix).equals(fromEnd(after, commonSuffix))) {
+            commonSuffix++;
         }
-        while (!isClear() && (begin > 0 || same > 0)) {
-            if (begin > 0) {
-                begin--;
+        while (!isUnique() && (commonPrefix > 0 || commonSuffix > 0)) {
+            if (commonPrefix > 0) {
+                commonPrefix--;
             }
-            if (!isClear() && same > 0) {
-                same--;
+            if (!isUnique() && commonSuffix > 0) {
+                commonSuffix--;
             }
         }
     }
 
-    private static String fromEnd(List<String> lines, int place) {
-        return lines.get(lines.size() - 1 - place);
+    private static String fromEnd(List<String> lines, int distance) {
+        return lines.get(lines.size() - 1 - distance);
     }
 
-    private boolean isClear() {
-        var old = before.subList(begin, before.size() - same);
+    private boolean isUnique() {
+        var old = before.subList(commonPrefix, before.size() - commonSuffix);
         return old.stream().anyMatch(line -> !line.isBlank())
-                && files.stream().mapToLong(file -> count(file.lines(), old)).sum() == 1;
+                && files.stream().mapToLong(file -> countOccurrences(file.lines(), old)).sum() == 1;
     }
 
-    /// Indentation does not matter where a seeded bug is looked for.
-    private static long count(List<String> lines, List<String> wanted) {
+    /// Counts the occurrences of a sequence of lines. Indentation is ignored, as it is when a
+    /// variant is applied.
+    private static long countOccurrences(List<String> lines, List<String> wanted) {
         return IntStream.rangeClosed(0, lines.size() - wanted.size())
                 .filter(at ->
                         IntStream.range(0, wanted.size())
@@ -66,7 +68,7 @@ final class Hunk {
 
     List<String> lines() {
         return Mutant.diff(
-                before.subList(begin, before.size() - same),
-                after.subList(begin, after.size() - same));
+                before.subList(commonPrefix, before.size() - commonSuffix),
+                after.subList(commonPrefix, after.size() - commonSuffix));
     }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// @param records the model's records, by simple name
 record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> records) {
 
-    private static final Set<String> JUDGES =
+    private static final Set<String> PROPERTY_INTERFACES =
             Set.of(
                     "Invariant",
                     "Witnessed",
@@ -55,7 +55,7 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
         for (var file : loaded.sources().files()) {
             var unit = parse(file);
             var text = SourceOffsets.of(file);
-            for (var type : types(unit).filter(type -> !judges(type)).toList()) {
+            for (var type : types(unit).filter(type -> !isPropertyCode(type)).toList()) {
                 type.getMethods()
                         .forEach(method -> declared.add(new TargetMethod(text, type, method)));
             }
@@ -66,7 +66,7 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
                         .map(action -> action.record().getName())
                         .collect(Collectors.toSet());
         return new ModelCode(
-                reached(declared, body -> actions.contains(nameOf(body.type()))),
+                reachableMethods(declared, body -> actions.contains(nameOf(body.type()))),
                 records.stream()
                         .collect(
                                 Collectors.toMap(
@@ -93,44 +93,46 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
                 .map(node -> (TypeDeclaration<?>) node);
     }
 
-    /// True for what says whether a model is right, and for what is declared in it.
-    private static boolean judges(Node node) {
-        var itself =
+    /// Returns true if the node is, or is nested in, a claim, a ghost variable or a
+    /// specification.
+    private static boolean isPropertyCode(Node node) {
+        var isProperty =
                 node instanceof NodeWithImplements<?> type
                         && type.getImplementedTypes().stream()
-                                .anyMatch(each -> JUDGES.contains(each.getNameAsString()));
-        return itself || node.getParentNode().filter(ModelCode::judges).isPresent();
+                                .anyMatch(each ->
+                                        PROPERTY_INTERFACES.contains(each.getNameAsString()));
+        return isProperty || node.getParentNode().filter(ModelCode::isPropertyCode).isPresent();
     }
 
-    /// The binary name, as `Class.getName` says it.
+    /// Returns the binary name of a type, as `Class.getName` does.
     private static String nameOf(TypeDeclaration<?> type) {
         var name = type.getNameAsString();
         return switch (type.getParentNode().orElse(null)) {
-            case TypeDeclaration<?> in -> nameOf(in) + "$" + name;
+            case TypeDeclaration<?> parent -> nameOf(parent) + "$" + name;
             case CompilationUnit unit ->
                     unit.getPackageDeclaration()
                                     .map(NodeWithName::getNameAsString)
-                                    .map(in -> in + ".")
+                                    .map(parent -> parent + ".")
                                     .orElse("")
                             + name;
             case null, default -> name;
         };
     }
 
-    private static List<TargetMethod> reached(
-            List<TargetMethod> declared, Predicate<TargetMethod> begin) {
+    private static List<TargetMethod> reachableMethods(
+            List<TargetMethod> declared, Predicate<TargetMethod> isRoot) {
         Set<Node> reached = Collections.newSetFromMap(new IdentityHashMap<>());
-        var todo = new ArrayDeque<>(declared.stream().filter(begin).toList());
-        while (!todo.isEmpty()) {
-            var body = todo.remove();
+        var pending = new ArrayDeque<>(declared.stream().filter(isRoot).toList());
+        while (!pending.isEmpty()) {
+            var body = pending.remove();
             if (reached.add(body.method())) {
-                called(body, declared).forEach(todo::add);
+                callees(body, declared).forEach(pending::add);
             }
         }
         return declared.stream().filter(body -> reached.contains(body.method())).toList();
     }
 
-    private static Stream<TargetMethod> called(TargetMethod body, List<TargetMethod> declared) {
+    private static Stream<TargetMethod> callees(TargetMethod body, List<TargetMethod> declared) {
         var calls = body.all(MethodCallExpr.class).stream();
         var references = body.all(MethodReferenceExpr.class).stream();
         return Stream.concat(
@@ -162,7 +164,7 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
                 || parameters.getLast().filter(last -> last.isVarArgs()).isPresent();
     }
 
-    /// The record that a constructor of this name makes.
+    /// Returns the model's record with this simple name.
     Optional<RecordDeclaration> record(String name) {
         return Optional.ofNullable(records.get(name));
     }

@@ -56,23 +56,23 @@ public record Mutant(
         return new Hunk(files, this).lines();
     }
 
-    /// The lines with as much indentation as they do not share.
+    /// Formats the old and new lines as a diff, without their common indentation.
     static List<String> diff(List<String> oldLines, List<String> newLines) {
         var both = new ArrayList<>(oldLines);
         both.addAll(newLines);
-        int shared =
+        int commonIndent =
                 both.stream()
                         .filter(line -> !line.isBlank())
                         .mapToInt(line -> line.length() - line.stripLeading().length())
                         .min()
                         .orElse(0);
         var diff = new ArrayList<String>();
-        oldLines.forEach(line -> diff.add("- " + from(line, shared)));
-        newLines.forEach(line -> diff.add("+ " + from(line, shared)));
+        oldLines.forEach(line -> diff.add("- " + dropIndent(line, commonIndent)));
+        newLines.forEach(line -> diff.add("+ " + dropIndent(line, commonIndent)));
         return diff.stream().map(String::stripTrailing).toList();
     }
 
-    private static String from(String line, int column) {
+    private static String dropIndent(String line, int column) {
         return line.substring(Math.min(column, line.length()));
     }
 }

@@ -37,7 +37,8 @@ public final class Mutator {
                 .toList();
     }
 
-    /// File by file; an edit that two rules propose is made once.
+    /// Returns the edits of all mutation rules, by file and in source order, without
+    /// duplicates.
     private static List<Edit> edits(ModelCode code) {
         var updates = new UpdateMutations(code);
         var all =

@@ -9,24 +9,25 @@ import java.util.stream.Stream;
 /// Creates mutants that omit or repeat a `send`, `broadcast` or `sendAll` call.
 final class SendMutations {
 
-    /// How many arguments each of them has.
-    private static final Map<String, Integer> NAMES =
+    /// The argument count of each method that sends messages.
+    private static final Map<String, Integer> ARGUMENT_COUNTS =
             Map.of("send", 2, "broadcast", 2, "sendAll", 1);
 
     private SendMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
         return body.all(MethodCallExpr.class).stream()
-                .filter(SendMutations::sends)
-                .flatMap(call -> Stream.of(without(call, body), twice(call, body)));
+                .filter(SendMutations::isSendCall)
+                .flatMap(call -> Stream.of(omitCall(call, body), repeatCall(call, body)));
     }
 
-    private static boolean sends(MethodCallExpr call) {
-        return NAMES.getOrDefault(call.getNameAsString(), -1) == call.getArguments().size()
+    private static boolean isSendCall(MethodCallExpr call) {
+        return ARGUMENT_COUNTS.getOrDefault(call.getNameAsString(), -1)
+                        == call.getArguments().size()
                 && call.getScope().isPresent();
     }
 
-    private static Edit without(MethodCallExpr call, TargetMethod body) {
+    private static Edit omitCall(MethodCallExpr call, TargetMethod body) {
         return new Edit(
                 Kind.SEND,
                 "does not send the message",
@@ -36,7 +37,7 @@ final class SendMutations {
                 "");
     }
 
-    private static Edit twice(MethodCallExpr call, TargetMethod body) {
+    private static Edit repeatCall(MethodCallExpr call, TargetMethod body) {
         var content = body.text().file().text();
         int end = end(call, body);
         var sending = content.substring(endOfScope(call, body), end);

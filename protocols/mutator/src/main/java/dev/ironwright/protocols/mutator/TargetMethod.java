@@ -33,33 +33,35 @@ record TargetMethod(SourceOffsets text, TypeDeclaration<?> type, MethodDeclarati
         return node.stream(Node.TreeTraversal.PARENTS).anyMatch(AssertStmt.class::isInstance);
     }
 
-    /// Whatever in it was a value of this record before the method ran, as it is written.
+    /// Returns the expression for the method's input of this record type: `this` or a
+    /// parameter.
     Optional<String> oldValueOf(RecordDeclaration record) {
-        var given =
+        var parameterNames =
                 method.getParameters().stream()
-                        .filter(parameter -> names(parameter.getType().asString(), record))
+                        .filter(parameter -> refersTo(parameter.getType().asString(), record))
                         .map(Parameter::getNameAsString);
         var own =
                 type.equals(record) && !method.isStatic() ? Stream.of("this") : Stream.<String>of();
-        return Stream.concat(own, given).findFirst();
+        return Stream.concat(own, parameterNames).findFirst();
     }
 
-    /// Whether a type name, simple or qualified, refers to the record.
-    private static boolean names(String type, RecordDeclaration record) {
+    /// Returns true if a simple or qualified type name refers to the record.
+    private static boolean refersTo(String type, RecordDeclaration record) {
         var qualified = record.getFullyQualifiedName().orElseGet(record::getNameAsString);
         return ("." + qualified).endsWith("." + type);
     }
 
-    /// True when this expression is what the method began with: itself, or a parameter.
+    /// Returns true if the expression is the method's input: `this`, or a parameter of its
+    /// return type.
     boolean isUnchanged(Expression expression) {
         return expression.isThisExpr()
                 || expression.isNameExpr()
                         && method.getParameterByName(expression.asNameExpr().getNameAsString())
-                                .filter(p -> returns(p.getType().asString()))
+                                .filter(p -> hasReturnType(p.getType().asString()))
                                 .isPresent();
     }
 
-    private boolean returns(String parameterType) {
+    private boolean hasReturnType(String parameterType) {
         return method.getType().asString().equals(parameterType);
     }
 }

@@ -20,15 +20,16 @@ final class UpdateMutations {
     }
 
     Stream<Edit> in(TargetMethod body) {
-        return Stream.of(fields(body), calls(body), writes(body)).flatMap(edits -> edits);
+        return Stream.of(fieldEdits(body), callEdits(body), writeEdits(body))
+                .flatMap(edits -> edits);
     }
 
-    private Stream<Edit> fields(TargetMethod body) {
+    private Stream<Edit> fieldEdits(TargetMethod body) {
         return body.all(ObjectCreationExpr.class).stream()
-                .flatMap(creation -> fields(creation, body));
+                .flatMap(creation -> fieldEdits(creation, body));
     }
 
-    private Stream<Edit> fields(ObjectCreationExpr creation, TargetMethod body) {
+    private Stream<Edit> fieldEdits(ObjectCreationExpr creation, TargetMethod body) {
         var record = code.record(creation.getType().getNameAsString());
         var old = record.flatMap(body::oldValueOf);
         if (old.isEmpty()
@@ -39,17 +40,19 @@ final class UpdateMutations {
                 .boxed()
                 .flatMap(i -> {
                     var name = record.get().getParameter(i).getNameAsString();
-                    return keeping(name, creation.getArgument(i), old.get(), body).stream();
+                    return keepOldValue(name, creation.getArgument(i), old.get(), body).stream();
                 });
     }
 
-    private static Optional<Edit> keeping(
+    private static Optional<Edit> keepOldValue(
             String component, Expression argument, String old, TargetMethod body) {
-        var hidden = !old.equals("this") || body.method().getParameterByName(component).isPresent();
-        var same =
-                Stream.concat(Stream.of(old + "."), hidden ? Stream.of() : Stream.of(""))
-                        .flatMap(in -> Stream.of(in + component, in + component + "()"));
-        return same.anyMatch(argument.toString()::equals)
+        var needsQualifier =
+                !old.equals("this") || body.method().getParameterByName(component).isPresent();
+        var oldValueForms =
+                Stream.concat(Stream.of(old + "."), needsQualifier ? Stream.of() : Stream.of(""))
+                        .flatMap(qualifier ->
+                                Stream.of(qualifier + component, qualifier + component + "()"));
+        return oldValueForms.anyMatch(argument.toString()::equals)
                 ? Optional.empty()
                 : Optional.of(
                         Edit.replace(
@@ -60,11 +63,11 @@ final class UpdateMutations {
                                 "%s.%s()".formatted(old, component)));
     }
 
-    private Stream<Edit> calls(TargetMethod body) {
+    private Stream<Edit> callEdits(TargetMethod body) {
         return body.all(MethodCallExpr.class).stream()
                 .filter(call -> call.getScope().isPresent())
                 .filter(this::returnsItsOwnRecord)
-                .filter(call -> !isSaidByOneField(call))
+                .filter(call -> !duplicatesFieldMutant(call))
                 .map(call -> {
                     var scope = body.text().of(call.getScope().orElseThrow());
                     var what = "omits the call to `" + call.getNameAsString() + "`";
@@ -84,20 +87,20 @@ final class UpdateMutations {
                 && body.method().getType().asString().equals(record.getNameAsString());
     }
 
-    /// True when this is the only call of a method that updates one field: leaving out the field
-    /// there says the same.
-    private boolean isSaidByOneField(MethodCallExpr call) {
+    /// Returns true if this is the only call of a method that updates one field. Omitting the
+    /// call would then duplicate the mutant that omits the update.
+    private boolean duplicatesFieldMutant(MethodCallExpr call) {
         var name = call.getNameAsString();
         var calls =
                 code.bodies().stream()
                         .flatMap(body -> body.all(MethodCallExpr.class).stream())
                         .filter(each -> each.getNameAsString().equals(name))
                         .count();
-        var updates = code.targets(call).flatMap(this::fields).count();
+        var updates = code.targets(call).flatMap(this::fieldEdits).count();
         return calls == 1 && updates == 1;
     }
 
-    private static Stream<Edit> writes(TargetMethod body) {
+    private static Stream<Edit> writeEdits(TargetMethod body) {
         return body.all(MethodCallExpr.class).stream()
                 .filter(call -> call.getNameAsString().equals("write"))
                 .filter(call -> call.getArguments().size() == 1)

@@ -39,8 +39,8 @@ class MutatorTest {
     }
 
     private static SourceFile source(String name) throws IOException {
-        try (var in = MutatorTest.class.getResourceAsStream("/models/" + name)) {
-            return new SourceFile(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        try (var source = MutatorTest.class.getResourceAsStream("/models/" + name)) {
+            return new SourceFile(name, new String(source.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
@@ -55,7 +55,7 @@ class MutatorTest {
                 Mutator.mutants(qualified).stream().map(Mutant::what).toList());
     }
 
-    private static boolean has(String kind, String where, String what, String newLine) {
+    private static boolean hasMutant(String kind, String where, String what, String newLine) {
         return mutants.stream()
                 .filter(mutant -> mutant.kind().label().equals(kind))
                 .filter(mutant -> mutant.where().equals(where) && mutant.what().equals(what))
@@ -93,8 +93,9 @@ class MutatorTest {
                     guard  ~ Teller.hearing   ~ drops the guard              ~
                     update ~ Teller.hearing   ~ does not update `heard`      ~ return new Teller(round, this.heard());
                     """)
-    void changesWhatActionsRun(String kind, String where, String what, String newLine) {
-        assertTrue(has(kind, where, what, newLine), where);
+    void codeReachableFromActionsYieldsExpectedMutants(
+            String kind, String where, String what, String newLine) {
+        assertTrue(hasMutant(kind, where, what, newLine), where);
     }
 
     @ParameterizedTest
@@ -106,12 +107,12 @@ class MutatorTest {
                 "NeverTwice.holds",
                 "Enough.holds"
             })
-    void leavesAloneWhatJudgesAndWhatNoActionRuns(String where) {
+    void claimsGhostsAndUnreachableCodeAreNotMutated(String where) {
         assertFalse(mutants.stream().anyMatch(mutant -> mutant.where().equals(where)), where);
     }
 
     @Test
-    void whatIsNoUpdateIsNotLeftOut() {
+    void unchangedFieldYieldsNoUpdateMutant() {
         assertFalse(
                 mutants.stream()
                         .filter(mutant -> mutant.where().equals("Teller.hearing"))
@@ -119,12 +120,12 @@ class MutatorTest {
     }
 
     @Test
-    void theOneUpdateOfAMethodIsLeftOutOnce() {
+    void singleFieldUpdateYieldsNoDuplicateMutantForItsCall() {
         assertFalse(mutants.stream().anyMatch(m -> m.what().equals("omits the call to `hearing`")));
     }
 
     @Test
-    void theyAreNumberedInTheOrderOfTheTextAndTheSameEachTime() {
+    void mutantsAreNumberedDeterministicallyInSourceOrder() {
         var ids = mutants.stream().map(Mutant::id).toList();
         assertEquals(IntStream.rangeClosed(1, mutants.size()).boxed().toList(), ids);
         var lines =
@@ -137,7 +138,7 @@ class MutatorTest {
     }
 
     @Test
-    void eachIsTheModelWithOneChangeInOneFile() {
+    void eachMutantChangesExactlyOneFile() {
         var original = poll.sources().files();
         for (var mutant : mutants) {
             int changed = 0;
@@ -149,20 +150,20 @@ class MutatorTest {
     }
 
     @Test
-    void theDiffIsWhatAReaderOfBothFilesWouldSee() {
+    void diffLinesOccurInOriginalAndMutatedSource() {
         for (var mutant : mutants) {
             var old = text(poll.sources().files(), mutant.place().file());
             var changed = text(mutant.sources(), mutant.place().file());
             for (var line : mutant.diff()) {
-                var in = line.startsWith("-") ? old : changed;
-                assertTrue(in.contains(line.substring(Math.min(2, line.length()))), line);
+                var source = line.startsWith("-") ? old : changed;
+                assertTrue(source.contains(line.substring(Math.min(2, line.length()))), line);
             }
             assertNotEquals(old, changed);
         }
     }
 
     @Test
-    void theHunkMakesTheSameModelAsASeededBug(@TempDir Path folder) throws IOException {
+    void hunkAppliedAsVariantReproducesMutant(@TempDir Path folder) throws IOException {
         for (var file : poll.sources().files()) {
             Files.writeString(folder.resolve(file.name()), file.text());
         }
@@ -176,12 +177,15 @@ class MutatorTest {
                                 .filter(each -> each.name().endsWith(file.name()))
                                 .findFirst()
                                 .orElseThrow();
-                assertEquals(plain(file.text()), plain(same.text()), mutant::toString);
+                assertEquals(
+                        withoutIndentation(file.text()),
+                        withoutIndentation(same.text()),
+                        mutant::toString);
             }
         }
     }
 
-    private static String plain(String text) {
+    private static String withoutIndentation(String text) {
         return text.lines().map(String::strip).collect(joining("\n"));
     }
 
@@ -191,7 +195,7 @@ class MutatorTest {
 
     @ParameterizedTest
     @EnumSource
-    void theyCompile(Kind kind) {
+    void firstMutantOfEachKindCompiles(Kind kind) {
         var first = mutants.stream().filter(mutant -> mutant.kind() == kind).findFirst();
         assertEquals("poll", Loader.compile(first.orElseThrow().sources()).model().name());
     }

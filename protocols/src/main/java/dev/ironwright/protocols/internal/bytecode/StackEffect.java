@@ -30,7 +30,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
 /// The number of operand stack slots that a bytecode instruction pops and pushes.
-public record StackEffect(int taken, int given) {
+public record StackEffect(int popped, int pushed) {
 
     private static final StackEffect NONE = new StackEffect(0, 0);
 
@@ -114,11 +114,11 @@ public record StackEffect(int taken, int given) {
     }
 
     private static StackEffect call(MethodTypeDesc type, int receiver) {
-        int taken = receiver;
+        int popped = receiver;
         for (var parameter : type.parameterList()) {
-            taken += size(parameter);
+            popped += size(parameter);
         }
-        return new StackEffect(taken, size(type.returnType()));
+        return new StackEffect(popped, size(type.returnType()));
     }
 
     private static int size(ClassDesc type) {

@@ -30,14 +30,17 @@ public final class ExactCallRewriter {
     public static Optional<Consumer<CodeBuilder>> of(InvokeInstruction call) {
         var owner = call.owner().asSymbol();
         var isStatic = call.opcode() == Opcode.INVOKESTATIC;
-        return exactly(owner, call.name().stringValue(), call.typeSymbol())
+        return exactReplacement(owner, call.name().stringValue(), call.typeSymbol())
                 .map(it -> {
-                    var type = isStatic ? call.typeSymbol() : received(owner, call.typeSymbol());
+                    var type =
+                            isStatic
+                                    ? call.typeSymbol()
+                                    : withReceiverParameter(owner, call.typeSymbol());
                     return to -> to.invokestatic(owner(it), it.name(), type);
                 });
     }
 
-    /// The same for a method reference, such as `Integer::sum`.
+    /// Like [#of(InvokeInstruction)], for a method reference such as `Integer::sum`.
     public static Optional<Consumer<CodeBuilder>> of(InvokeDynamicInstruction call) {
         boolean narrowsReceiver =
                 call.typeSymbol().parameterCount() == 1
@@ -51,7 +54,7 @@ public final class ExactCallRewriter {
                 narrowsReceiver
                         ? call.typeSymbol().changeParameterType(0, ConstantDescs.CD_Number)
                         : call.typeSymbol();
-        return redirect(call, type, ExactCallRewriter::exact);
+        return redirect(call, type, ExactCallRewriter::replaceHandle);
     }
 
     /// Returns true for `Long.intValue` and the other conversions that can lose high bits.
@@ -80,17 +83,17 @@ public final class ExactCallRewriter {
         return Optional.of(to -> to.invokedynamic(site));
     }
 
-    private static ConstantDesc exact(ConstantDesc argument) {
+    private static ConstantDesc replaceHandle(ConstantDesc argument) {
         if (argument instanceof DirectMethodHandleDesc method && isCall(method)) {
             var type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
-            var found = exactly(method.owner(), method.methodName(), type);
+            var found = exactReplacement(method.owner(), method.methodName(), type);
             if (found.isPresent()) {
                 return MethodHandleDesc.ofMethod(
                         DirectMethodHandleDesc.Kind.STATIC,
                         owner(found.get()),
                         found.get().name(),
                         method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
-                                ? received(method.owner(), type)
+                                ? withReceiverParameter(method.owner(), type)
                                 : method.invocationType());
             }
         }
@@ -108,17 +111,17 @@ public final class ExactCallRewriter {
         return ClassDesc.of(method.owner().getName());
     }
 
-    private static Optional<Replacement> exactly(
+    private static Optional<Replacement> exactReplacement(
             ClassDesc owner, String name, MethodTypeDesc type) {
         if (narrows(owner, name)) {
             return Optional.of(new Replacement(Exact.class, name));
         }
-        var isOfFractions = type.returnType().descriptorString().matches("[DF]");
+        var isFloatingPoint = type.returnType().descriptorString().matches("[DF]");
         return OverflowingMethods.replacement(owner.packageName() + "." + owner.displayName(), name)
-                .filter(_ -> !isOfFractions);
+                .filter(_ -> !isFloatingPoint);
     }
 
-    private static MethodTypeDesc received(ClassDesc owner, MethodTypeDesc type) {
+    private static MethodTypeDesc withReceiverParameter(ClassDesc owner, MethodTypeDesc type) {
         return type.insertParameterTypes(
                 0,
                 owner.packageName().equals("java.util.stream") ? owner : ConstantDescs.CD_Number);

@@ -22,30 +22,30 @@ import java.util.stream.Stream;
 /// which take precedence over the model's own providers.
 public final class ExtendedClassLoader extends URLClassLoader {
 
-    private final String home;
+    private final String modelPackage;
 
     /// @param model the protocol's class as it is loaded now
     /// @param classes the folder with the other classes, and with their `META-INF/services`
     public ExtendedClassLoader(Class<?> model, Path classes) throws IOException {
         super("extended model", new URL[] {classes.toUri().toURL()}, model.getClassLoader());
-        home = model.getPackageName();
+        modelPackage = model.getPackageName();
         ModelAssertions.enable(this);
     }
 
-    /// The same model of the classes that are loaded here.
-    public Model model(Model known) {
-        var nested = Model.parts(known.type()).collect(Collectors.toSet());
-        var beside =
+    /// Returns the same model, built from the classes of this loader.
+    public Model model(Model original) {
+        var nested = Model.parts(original.type()).collect(Collectors.toSet());
+        var unnested =
                 Stream.concat(
-                                known.actions().stream().map(ActionType::record),
-                                known.claims().stream().map(ClaimType::record))
+                                original.actions().stream().map(ActionType::record),
+                                original.claims().stream().map(ClaimType::record))
                         .filter(each -> !nested.contains(each))
-                        .<Class<?>>map(this::own)
+                        .<Class<?>>map(this::reload)
                         .toList();
-        return Model.of(own(known.type()), beside);
+        return Model.of(reload(original.type()), unnested);
     }
 
-    private Class<?> own(Class<?> type) {
+    private Class<?> reload(Class<?> type) {
         try {
             return loadClass(type.getName());
         } catch (ClassNotFoundException e) {
@@ -63,7 +63,7 @@ public final class ExtendedClassLoader extends URLClassLoader {
             if (findResource(file(name)) != null) {
                 return findClass(name);
             }
-            var code = ofModel(name);
+            var code = modelClassFile(name);
             return code == null
                     ? super.loadClass(name, resolve)
                     : defineClass(name, code, 0, code.length);
@@ -74,8 +74,8 @@ public final class ExtendedClassLoader extends URLClassLoader {
         return name.replace('.', '/') + ".class";
     }
 
-    private byte @Nullable [] ofModel(String name) {
-        if (!ClassIndex.isInPackage(name, home)) {
+    private byte @Nullable [] modelClassFile(String name) {
+        if (!ClassIndex.isInPackage(name, modelPackage)) {
             return null;
         }
         return ClassFiles.read(getParent(), name.replace('.', '/'))

@@ -25,10 +25,10 @@ import java.util.stream.Collectors;
 /// Lookup is child-first, so that an edited copy of a built-in protocol hides the original.
 public final class ModelClassLoader extends URLClassLoader {
 
-    private static final String CLASS = ".class";
+    private static final String CLASS_SUFFIX = ".class";
 
     /// The suffix under which a class file is served as it is defined, after rewriting.
-    private static final String REWRITTEN = ".rewritten";
+    private static final String REWRITTEN_SUFFIX = ".rewritten";
 
     private final Map<String, byte[]> classFiles;
     private final Predicate<String> isModel;
@@ -71,7 +71,8 @@ public final class ModelClassLoader extends URLClassLoader {
         for (var entry : classPath) {
             ClassPath.classesIn(entry)
                     .forEach((name, code) -> {
-                        if (getParent().getResource(name.replace('.', '/') + CLASS) == null) {
+                        if (getParent().getResource(name.replace('.', '/') + CLASS_SUFFIX)
+                                == null) {
                             all.putIfAbsent(name, code);
                         }
                     });
@@ -101,17 +102,19 @@ public final class ModelClassLoader extends URLClassLoader {
     /// model has changed.
     @Override
     public @Nullable InputStream getResourceAsStream(String name) {
-        if (name.endsWith(REWRITTEN)) {
-            var type = name.substring(0, name.length() - REWRITTEN.length()).replace('/', '.');
+        if (name.endsWith(REWRITTEN_SUFFIX)) {
+            var type =
+                    name.substring(0, name.length() - REWRITTEN_SUFFIX.length()).replace('/', '.');
             var compiled = classFiles.get(type);
             return compiled == null || !isModel.test(type)
                     ? null
                     : new ByteArrayInputStream(ExactArithmetic.in(compiled, this));
         }
         var code =
-                name.endsWith(CLASS)
+                name.endsWith(CLASS_SUFFIX)
                         ? classFiles.get(
-                                name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
+                                name.substring(0, name.length() - CLASS_SUFFIX.length())
+                                        .replace('/', '.'))
                         : null;
         return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
     }

@@ -43,7 +43,7 @@ public final class StableCollections {
                 (to, element) -> {
                     if (element instanceof Superclass parent) {
                         var name = parent.superclassEntry().asSymbol();
-                        to.withSuperclass(subclass(name).orElse(name));
+                        to.withSuperclass(stableSubclass(name).orElse(name));
                     } else {
                         to.with(element);
                     }
@@ -68,22 +68,22 @@ public final class StableCollections {
     private static Optional<Consumer<CodeBuilder>> replacement(CodeElement element) {
         return switch (element) {
             case NewObjectInstruction it ->
-                    subclass(it.className().asSymbol()).map(type -> to -> to.new_(type));
-            case InvokeInstruction it -> call(it);
+                    stableSubclass(it.className().asSymbol()).map(type -> to -> to.new_(type));
+            case InvokeInstruction it -> replaceCall(it);
             case InvokeDynamicInstruction it ->
-                    ExactCallRewriter.redirect(it, StableCollections::reference);
+                    ExactCallRewriter.redirect(it, StableCollections::replaceReference);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Consumer<CodeBuilder>> call(InvokeInstruction call) {
+    private static Optional<Consumer<CodeBuilder>> replaceCall(InvokeInstruction call) {
         var target = call.owner().asSymbol();
         var owner = name(target);
         var name = call.name().stringValue();
         var type = call.typeSymbol();
         int count = type.parameterCount();
         if (name.equals("<init>")) {
-            return subclass(target).map(it -> to -> to.invokespecial(it, name, type));
+            return stableSubclass(target).map(it -> to -> to.invokespecial(it, name, type));
         }
         if (CollectionReplacements.dropsLastArgument(owner, name, count)) {
             return Optional.of(
@@ -107,7 +107,7 @@ public final class StableCollections {
                 .map(it -> to -> to.invokestatic(descriptor(it.owner()), it.name(), type));
     }
 
-    private static ConstantDesc reference(ConstantDesc argument) {
+    private static ConstantDesc replaceReference(ConstantDesc argument) {
         if (!(argument instanceof DirectMethodHandleDesc method)) {
             return argument;
         }
@@ -126,7 +126,9 @@ public final class StableCollections {
                 .orElse(argument);
     }
 
-    /// Renames classes in the constant pool, which covers descriptors, signatures and frames.
+    /// Replaces the names of Guava's hash collections with those of their ordered
+    /// counterparts. Editing the constant pool covers descriptors, signatures and stack maps
+    /// at once.
     private static byte[] replaceTypes(ClassModel type, byte[] classFile) {
         var result = classFile;
         for (var entry : type.constantPool()) {
@@ -149,7 +151,7 @@ public final class StableCollections {
         return result;
     }
 
-    /// Returns the bytes of a `CONSTANT_Utf8` entry, one per character.
+    /// Returns the bytes of a `CONSTANT_Utf8` entry, as a string with one character per byte.
     private static String poolEntry(String text) {
         var bytes = ByteStreams.newDataOutput();
         bytes.writeByte(PoolEntry.TAG_UTF8);
@@ -161,7 +163,7 @@ public final class StableCollections {
         return type.parameterCount() == 1 && type.parameterType(0).isArray();
     }
 
-    private static Optional<ClassDesc> subclass(ClassDesc type) {
+    private static Optional<ClassDesc> stableSubclass(ClassDesc type) {
         return Optional.ofNullable(CollectionReplacements.SUBCLASSES.get(name(type)))
                 .map(StableCollections::descriptor);
     }

@@ -22,7 +22,7 @@ import java.util.Set;
 /// comes from one of these operators or from `>>`.
 public final class WrapAround {
 
-    private static final Set<Opcode> BITS =
+    private static final Set<Opcode> BITWISE =
             Set.of(
                     Opcode.IAND,
                     Opcode.LAND,
@@ -35,10 +35,10 @@ public final class WrapAround {
                     Opcode.IUSHR,
                     Opcode.LUSHR);
 
-    private static final Set<Opcode> SHIFTED = Set.of(Opcode.ISHR, Opcode.LSHR);
+    private static final Set<Opcode> SIGNED_SHIFTS = Set.of(Opcode.ISHR, Opcode.LSHR);
 
-    /// What keeps the low bits of a result right whatever was lost above them.
-    private static final Set<Opcode> PASSING =
+    /// The operations whose low result bits are correct even if an operand has overflowed.
+    private static final Set<Opcode> PRESERVE_LOW_BITS =
             Set.of(
                     Opcode.IADD,
                     Opcode.LADD,
@@ -68,49 +68,52 @@ public final class WrapAround {
         }
     }
 
-    /// True when the instruction at this index of the code may wrap.
-    public boolean isMeantAt(int index) {
+    /// Returns true if wrap-around is allowed in the instruction at this index.
+    public boolean isAllowedAt(int index) {
         if (code.get(index) instanceof InvokeInstruction call) {
             return ExactCallRewriter.narrows(call.owner().asSymbol(), call.name().stringValue())
-                    && goesIntoBits(index);
+                    && flowsIntoBitwiseOperation(index);
         }
         var opcode = opcode(index);
-        if (!PASSING.contains(opcode)) {
+        if (!PRESERVE_LOW_BITS.contains(opcode)) {
             return false;
         }
-        return CASTS.contains(opcode) && comesFromBits(index) || goesIntoBits(index);
+        return CASTS.contains(opcode) && followsBitwiseOperation(index)
+                || flowsIntoBitwiseOperation(index);
     }
 
-    private boolean comesFromBits(int cast) {
+    private boolean followsBitwiseOperation(int cast) {
         for (int i = cast - 1; i >= 0; i--) {
             var opcode = opcode(i);
             if (opcode != Opcode.NOP && !CASTS.contains(opcode)) {
-                return BITS.contains(opcode) || SHIFTED.contains(opcode);
+                return BITWISE.contains(opcode) || SIGNED_SHIFTS.contains(opcode);
             }
         }
         return false;
     }
 
-    private boolean goesIntoBits(int index) {
-        int user = user(index);
-        return user >= 0
-                && (BITS.contains(opcode(user))
-                        || PASSING.contains(opcode(user)) && goesIntoBits(user));
+    private boolean flowsIntoBitwiseOperation(int index) {
+        int consumer = consumerOf(index);
+        return consumer >= 0
+                && (BITWISE.contains(opcode(consumer))
+                        || PRESERVE_LOW_BITS.contains(opcode(consumer))
+                                && flowsIntoBitwiseOperation(consumer));
     }
 
-    /// The instruction that takes the result of this one from the stack, or -1 when a loop would
-    /// have to be followed; one way through the code is as good as another.
-    private int user(int index) {
-        int above = 0;
+    /// Returns the index of the instruction that pops the result of the given one, or -1 if a
+    /// backward jump comes first. All paths lead to the same instruction, so only one is
+    /// followed.
+    private int consumerOf(int index) {
+        int slotsAbove = 0;
         int at = index + 1;
         while (at < code.size()) {
             var element = code.get(at);
             var effect = StackEffect.of(element);
-            if (effect.taken() > above) {
+            if (effect.popped() > slotsAbove) {
                 return at;
             }
-            above += effect.given() - effect.taken();
-            if (element instanceof BranchInstruction jump && isAlways(jump.opcode())) {
+            slotsAbove += effect.pushed() - effect.popped();
+            if (element instanceof BranchInstruction jump && isUnconditionalJump(jump.opcode())) {
                 int target = labels.getOrDefault(jump.target(), -1);
                 if (target <= at) {
                     return -1;
@@ -123,11 +126,11 @@ public final class WrapAround {
         return -1;
     }
 
-    private static boolean isAlways(Opcode opcode) {
+    private static boolean isUnconditionalJump(Opcode opcode) {
         return opcode == Opcode.GOTO || opcode == Opcode.GOTO_W;
     }
 
-    /// `NOP` for what is no instruction.
+    /// Returns the opcode at an index, or `NOP` for a pseudo-instruction such as a label.
     private Opcode opcode(int index) {
         return code.get(index) instanceof Instruction instruction
                 ? instruction.opcode()

@@ -19,7 +19,7 @@ record ClassReferences(List<PoolEntry> constants) {
         return new ClassReferences(found);
     }
 
-    /// True when it uses a member of the type, or has something of the type.
+    /// Returns true if the class uses a member of the type, or names the type in a descriptor.
     boolean uses(Class<?> type) {
         var described = "L" + ClassFiles.internalName(type) + ";";
         return usesMember(type, _ -> true)
@@ -29,7 +29,8 @@ record ClassReferences(List<PoolEntry> constants) {
                                         && text.stringValue().contains(described));
     }
 
-    /// True when it uses a member of the type that has a name like this; a constructor is `<init>`.
+    /// Returns true if the class uses a member of the type with a matching name. A constructor
+    /// is named `<init>`.
     boolean usesMember(Class<?> type, Predicate<String> name) {
         return constants.stream()
                 .anyMatch(constant ->
@@ -38,7 +39,8 @@ record ClassReferences(List<PoolEntry> constants) {
                                 && name.test(member.name().stringValue()));
     }
 
-    /// True when it names the type in any way; a class names all that are nested in it.
+    /// Returns true if the class names the type in any way. A class names all its nested
+    /// classes.
     boolean names(Class<?> type) {
         return uses(type)
                 || constants.stream()

@@ -7,7 +7,7 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Part;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.history.History;
-import dev.ironwright.protocols.loader.internal.lint.ReachableCode.Located;
+import dev.ironwright.protocols.loader.internal.lint.ReachableCode.LocatedInstruction;
 
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.MemberRefEntry;
@@ -42,13 +42,15 @@ record DiscardedResults(ReachableCode code) {
         return IntStream.range(1, all.size())
                 .filter(i -> discards(all.get(i - 1), all.get(i)))
                 .mapToObj(i -> all.get(i - 1))
-                .flatMap(at -> at.target().flatMap(method -> finding(at, method)).stream());
+                .flatMap(located ->
+                        located.target().flatMap(method -> finding(located, method)).stream());
     }
 
-    /// A method reference discards its result when it implements a void method.
-    private static boolean discards(Located at, Located next) {
-        if (at.instruction() instanceof InvokeDynamicInstruction call) {
-            return at.isLambda()
+    /// Returns true if the result of an instruction is discarded: either the next instruction
+    /// pops it, or it is a method reference that implements a void method.
+    private static boolean discards(LocatedInstruction located, LocatedInstruction next) {
+        if (located.instruction() instanceof InvokeDynamicInstruction call) {
+            return located.isLambda()
                     && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc implemented
                     && implemented.returnType().equals(ConstantDescs.CD_void);
         }
@@ -57,14 +59,14 @@ record DiscardedResults(ReachableCode code) {
 
     /// Returns the finding for a discarded result, if any. In a library, which the user may be
     /// unable to change, only essential types are reported, and only as warnings.
-    private Optional<IneffectiveCode> finding(Located at, MemberRefEntry method) {
-        boolean isOwn = code.isOwn(at.type());
-        return result(method)
+    private Optional<IneffectiveCode> finding(LocatedInstruction located, MemberRefEntry method) {
+        boolean isOwn = code.isOwn(located.type());
+        return resultType(method)
                 .filter(type -> isEssential(type) || (isOwn && isModifiedCopy(method, type)))
                 .filter(_ -> !returnsArgument(method))
                 .map(type ->
                         new IneffectiveCode(
-                                at.site(),
+                                located.site(),
                                 "the result of %s(…) is discarded"
                                         .formatted(method.name().stringValue()),
                                 ("%s is immutable, so the call changes nothing. Return the"
@@ -73,7 +75,7 @@ record DiscardedResults(ReachableCode code) {
                                 isOwn && isEssential(type) && !isAssumption(method)));
     }
 
-    private Optional<Class<?>> result(MemberRefEntry method) {
+    private Optional<Class<?>> resultType(MemberRefEntry method) {
         return code.type(MethodTypeDesc.ofDescriptor(method.type().stringValue()).returnType());
     }
 
@@ -81,7 +83,8 @@ record DiscardedResults(ReachableCode code) {
         return ESSENTIAL.stream().anyMatch(it -> it.isAssignableFrom(type));
     }
 
-    /// True for a method of a value type that returns that type, such as `self.withTerm(2)`.
+    /// Returns true for a method of a record or sealed type that returns that type, such as
+    /// `self.withTerm(2)`.
     private boolean isModifiedCopy(MemberRefEntry method, Class<?> result) {
         return (result.isRecord() || result.isSealed())
                 && code.type(method.owner().asSymbol())
@@ -89,7 +92,8 @@ record DiscardedResults(ReachableCode code) {
                         .isPresent();
     }
 
-    /// True for a method of the model that builds no result, such as a validator.
+    /// Returns true for a method of the model that only returns an existing value, such as a
+    /// validator. Discarding its result is harmless.
     private boolean returnsArgument(MemberRefEntry method) {
         var body = code.body(method);
         return !body.isEmpty()
@@ -97,19 +101,20 @@ record DiscardedResults(ReachableCode code) {
                         .filter(i -> body.get(i).instruction().opcode() == Opcode.ARETURN)
                         .allMatch(i -> body.get(i - 1).instruction() instanceof LoadInstruction)
                 && body.stream()
-                        .flatMap(at -> at.target().stream())
-                        .noneMatch(called -> builds(called, result(method).orElseThrow()));
+                        .flatMap(located -> located.target().stream())
+                        .noneMatch(called -> creates(called, resultType(method).orElseThrow()));
     }
 
-    private boolean builds(MemberRefEntry called, Class<?> type) {
+    private boolean creates(MemberRefEntry called, Class<?> type) {
         var built =
                 called.name().equalsString(ConstantDescs.INIT_NAME)
                         ? code.type(called.owner().asSymbol())
-                        : result(called);
+                        : resultType(called);
         return built.filter(type::isAssignableFrom).isPresent();
     }
 
-    /// Losing symmetry or fairness only adds states and behaviours, so "Holds" stays correct.
+    /// Returns true for the [Setup] methods that declare symmetry or fairness. Discarding
+    /// their results only adds states and behaviours, so a "Holds" verdict stays correct.
     private boolean isAssumption(MemberRefEntry method) {
         var name = method.name().stringValue().toLowerCase(Locale.ROOT);
         return code.type(method.owner().asSymbol()).filter(Setup.class::equals).isPresent()

@@ -21,7 +21,7 @@ final class IdentityEquals {
     static Stream<Mistake> in(ParsedFile file) {
         return file.unit().findAll(MethodDeclaration.class).stream()
                 .filter(method -> isEquals(method) || isHashCode(method))
-                .filter(IdentityEquals::goesByIdentity)
+                .filter(IdentityEquals::usesIdentity)
                 .map(method ->
                         new Mistake(
                                 Mistake.Kind.IDENTITY_EQUALS,
@@ -41,17 +41,18 @@ final class IdentityEquals {
         return method.getNameAsString().equals("hashCode") && method.getParameters().isEmpty();
     }
 
-    /// It asks the superclass, or answers `this == other` and looks no further.
-    private static boolean goesByIdentity(MethodDeclaration method) {
+    /// Returns true if the method calls `super.equals` or `super.hashCode`, or only returns
+    /// `this == other`.
+    private static boolean usesIdentity(MethodDeclaration method) {
         var returned =
                 method.findAll(ReturnStmt.class).stream()
                         .flatMap(each -> each.getExpression().stream())
                         .toList();
-        return method.findAll(MethodCallExpr.class).stream().anyMatch(IdentityEquals::asksSuper)
+        return method.findAll(MethodCallExpr.class).stream().anyMatch(IdentityEquals::callsSuper)
                 || (returned.size() == 1 && comparesThis(returned.getFirst()));
     }
 
-    private static boolean asksSuper(MethodCallExpr call) {
+    private static boolean callsSuper(MethodCallExpr call) {
         return call.getScope().filter(SuperExpr.class::isInstance).isPresent()
                 && (call.getNameAsString().equals("equals")
                         || call.getNameAsString().equals("hashCode"));

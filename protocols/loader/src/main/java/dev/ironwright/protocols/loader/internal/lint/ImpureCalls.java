@@ -57,22 +57,26 @@ public final class ImpureCalls {
 
     private void inspect(Node node) {
         switch (node) {
-            case ObjectCreationExpr created -> use(created, nameOf(created.getType()), "new");
+            case ObjectCreationExpr created ->
+                    checkQualified(created, nameOf(created.getType()), "new");
             case FieldAccessExpr access ->
-                    use(access, nameOf(access.getScope()), access.getNameAsString());
+                    checkQualified(access, nameOf(access.getScope()), access.getNameAsString());
             case MethodReferenceExpr reference ->
-                    use(reference, nameOf(reference.getScope()), reference.getIdentifier());
+                    checkQualified(
+                            reference, nameOf(reference.getScope()), reference.getIdentifier());
             case MethodCallExpr call when call.getScope().isPresent() ->
-                    use(call, nameOf(call.getScope().get()), call.getNameAsString());
-            case MethodCallExpr call -> useImported(call, call.getNameAsString(), methods);
-            case NameExpr name -> useImported(name, name.getNameAsString(), variables);
+                    checkQualified(call, nameOf(call.getScope().get()), call.getNameAsString());
+            case MethodCallExpr call -> checkImported(call, call.getNameAsString(), methods);
+            case NameExpr name -> checkImported(name, name.getNameAsString(), variables);
             case ClassOrInterfaceDeclaration type ->
-                    type.getExtendedTypes().forEach(each -> use(each, nameOf(each), "new"));
+                    type.getExtendedTypes()
+                            .forEach(each -> checkQualified(each, nameOf(each), "new"));
             default -> {}
         }
     }
 
-    /// The name of a type, where an expression may be one.
+    /// Returns the type name that an expression may denote, or an empty string if it cannot be
+    /// one.
     private static String nameOf(Expression scope) {
         return switch (scope) {
             case NameExpr name -> name.getNameAsString();
@@ -86,20 +90,21 @@ public final class ImpureCalls {
         return type instanceof ClassOrInterfaceType named ? named.getNameWithScope() : "";
     }
 
-    private void use(Node node, String type, String member) {
+    private void checkQualified(Node node, String type, String member) {
         names.resolve(type).ifPresent(owner -> check(node, owner, member));
     }
 
-    /// A name alone is a member of an imported class when nothing in the file has that name.
-    private void useImported(Node node, String member, Set<String> own) {
-        if (!own.contains(member)) {
+    /// Checks an unqualified name as a statically imported member, unless the file declares
+    /// that name itself.
+    private void checkImported(Node node, String member, Set<String> declaredNames) {
+        if (!declaredNames.contains(member)) {
             names.ownerOf(member).ifPresent(owner -> check(node, owner, member));
         }
     }
 
     private void check(Node node, Class<?> owner, String member) {
         Impurity.of(owner, member)
-                .filter(_ -> !inMain(node))
+                .filter(_ -> !isInMainMethod(node))
                 .ifPresent(impurity -> {
                     var use =
                             member.equals("new")
@@ -118,8 +123,8 @@ public final class ImpureCalls {
                 });
     }
 
-    private static boolean inMain(Node node) {
-        return ParsedFile.around(node)
+    private static boolean isInMainMethod(Node node) {
+        return ParsedFile.ancestors(node)
                 .anyMatch(each ->
                         each instanceof MethodDeclaration method
                                 && method.getNameAsString().equals("main"));

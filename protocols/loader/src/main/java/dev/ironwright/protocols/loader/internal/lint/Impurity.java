@@ -44,7 +44,7 @@ enum Impurity {
             "java\\.util\\.concurrent\\.(Executors|\\w*Executor|\\w*ExecutorService)\\..*",
             "java\\.util\\.concurrent\\.(ForkJoin\\w*|\\w*Future\\w*|StructuredTaskScope)\\..*",
             "java\\.util\\.concurrent\\.(CountDownLatch|CyclicBarrier|Semaphore|Phaser)\\..*"),
-    SURROUNDINGS(
+    ENVIRONMENT(
             "the system environment",
             "java\\.lang\\.System\\.(?!arraycopy|lineSeparator).*",
             "java\\.lang\\.management\\..*",
@@ -59,12 +59,13 @@ enum Impurity {
         this.members = Pattern.compile(String.join("|", members));
     }
 
-    /// What it is, in words.
+    /// Returns the description for error messages.
     String label() {
         return label;
     }
 
-    /// What the use of this member brings in; a constructor is named `new`.
+    /// Returns the impurity that using this member introduces, if any. A constructor is named
+    /// `new`.
     static Optional<Impurity> of(Class<?> owner, String member) {
         var name = owner.getCanonicalName() + "." + member;
         return Arrays.stream(values())

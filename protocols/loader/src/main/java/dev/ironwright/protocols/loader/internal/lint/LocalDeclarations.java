@@ -3,7 +3,7 @@ package dev.ironwright.protocols.loader.internal.lint;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
-import dev.ironwright.protocols.loader.internal.lint.ReachableCode.Located;
+import dev.ironwright.protocols.loader.internal.lint.ReachableCode.LocatedInstruction;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -20,28 +20,29 @@ import java.util.stream.Stream;
 record LocalDeclarations(ReachableCode code) {
 
     Stream<IneffectiveCode> find(List<Class<?>> classes) {
-        var lambdas = code.declared().stream().filter(Located::isLambda).flatMap(this::lambda);
+        var lambdas =
+                code.declared().stream().filter(LocatedInstruction::isLambda).flatMap(this::lambda);
         var local =
                 classes.stream()
                         .filter(type -> type.isAnonymousClass() || type.isLocalClass())
                         .filter(type -> isPart(type) && !Modifier.isAbstract(type.getModifiers()))
                         .filter(type -> code.uses(type.getEnclosingClass()))
-                        .map(type -> finding(site(type), type, form(type)));
+                        .map(type -> finding(site(type), type, describeForm(type)));
         return Stream.concat(lambdas, local);
     }
 
-    private Stream<IneffectiveCode> lambda(Located at) {
-        var created = ((InvokeDynamicInstruction) at.instruction()).typeSymbol().returnType();
+    private Stream<IneffectiveCode> lambda(LocatedInstruction located) {
+        var created = ((InvokeDynamicInstruction) located.instruction()).typeSymbol().returnType();
         return code.type(created).stream()
                 .filter(LocalDeclarations::isPart)
-                .map(type -> finding(at.site(), type, "a lambda"));
+                .map(type -> finding(located.site(), type, "a lambda"));
     }
 
     private static boolean isPart(Class<?> type) {
         return Claim.class.isAssignableFrom(type) || Action.class.isAssignableFrom(type);
     }
 
-    private static String form(Class<?> type) {
+    private static String describeForm(Class<?> type) {
         return type.isAnonymousClass()
                 ? "an anonymous class"
                 : "a local %s (%s)"
@@ -63,15 +64,16 @@ record LocalDeclarations(ReachableCode code) {
                 !helper);
     }
 
-    /// True if other code calls a method of the type, directly or through an interface.
+    /// Returns true if other reachable code calls a method of the type, directly or through an
+    /// interface.
     private boolean mayBeCalled(Class<?> type) {
         if (!type.isInterface() && !code.uses(type)) {
             return false;
         }
         var methods = Arrays.stream(type.getDeclaredMethods()).map(it -> it.getName()).toList();
         return code.instructions().stream()
-                .filter(at -> at.type() != type)
-                .flatMap(at -> at.target().stream())
+                .filter(located -> located.type() != type)
+                .flatMap(located -> located.target().stream())
                 .filter(called ->
                         type.isInterface() || methods.contains(called.name().stringValue()))
                 .flatMap(called -> code.type(called.owner().asSymbol()).stream())

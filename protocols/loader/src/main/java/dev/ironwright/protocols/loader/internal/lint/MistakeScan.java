@@ -28,7 +28,9 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
         found.addAll(StateTypeCheck.mistakes(classes));
         classes.all().stream().flatMap(fields::in).forEach(found::add);
         var warnings = new ArrayList<Diagnostic>();
-        UnnestedRecords.of(classes).left().forEach(left -> warnings.add(left.warning(sources)));
+        UnnestedRecords.of(classes)
+                .excluded()
+                .forEach(excluded -> warnings.add(excluded.warning(sources)));
         if (found.isEmpty()) {
             warnings.addAll(UnreceivedMessages.warnings(classes, sources));
         }
@@ -50,7 +52,7 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
                 StateMutationCheck.in(file).forEach(found::add);
             }
         }
-        return new MistakeScan(inOrder(found, sources), warnings);
+        return new MistakeScan(sortedDistinct(found, sources), warnings);
     }
 
     private static Optional<Mistake> malformed(ModelClasses classes) {
@@ -62,16 +64,16 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
         }
     }
 
-    /// In the order of the text. A place is named once for each rule that it breaks: the classes and
-    /// the source may both tell of it.
-    private static List<Mistake> inOrder(List<Mistake> mistakes, Sources sources) {
-        record Place(Mistake.Site site, String rule) {}
-        var first = new LinkedHashMap<Place, Mistake>();
+    /// Sorts errors in source order and removes duplicates. The bytecode scan and the source
+    /// scan may both report the same error.
+    private static List<Mistake> sortedDistinct(List<Mistake> mistakes, Sources sources) {
+        record Key(Mistake.Site site, String rule) {}
+        var distinct = new LinkedHashMap<Key, Mistake>();
         for (var mistake : mistakes) {
-            var placed = sources.place(mistake);
-            first.putIfAbsent(new Place(placed.site(), placed.what()), placed);
+            var located = sources.place(mistake);
+            distinct.putIfAbsent(new Key(located.site(), located.what()), located);
         }
-        return first.values().stream()
+        return distinct.values().stream()
                 .sorted(
                         Comparator.<Mistake>comparingInt(each -> sources.indexOf(each.site()))
                                 .thenComparingInt(each -> each.site().line()))

@@ -32,21 +32,22 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         return of(classFiles, where, classPath, _ -> true);
     }
 
-    /// The same for a jar, which may hold libraries too: the model is the protocol's package and
-    /// the packages that have actions or claims.
+    /// Loads the classes of a jar, which may also contain libraries. The model's own classes
+    /// are those in the protocol's package and in packages with actions or claims.
     public static ModelClasses ofJar(
             Map<String, byte[]> classFiles, String where, List<Path> classPath) {
-        var plain = of(classFiles, where, classPath, _ -> false);
-        var isNear =
-                plain.all.stream()
+        var uninstrumented = of(classFiles, where, classPath, _ -> false);
+        var isInModelPackage =
+                uninstrumented.all.stream()
                         .filter(UnnestedRecords::isPart)
                         .map(Class::getPackageName)
                         .distinct()
                         .map(ModelClasses::isIn)
-                        .reduce(isIn(plain.protocol.getPackageName()), Predicate::or);
-        var classes = of(classFiles, where, classPath, isNear);
-        var near = classes.all.stream().filter(type -> isNear.test(type.getName())).toList();
-        return new ModelClasses(classes.protocol, near);
+                        .reduce(isIn(uninstrumented.protocol.getPackageName()), Predicate::or);
+        var classes = of(classFiles, where, classPath, isInModelPackage);
+        var ownClasses =
+                classes.all.stream().filter(type -> isInModelPackage.test(type.getName())).toList();
+        return new ModelClasses(classes.protocol, ownClasses);
     }
 
     /// Reloads a protocol. The classes around it, such as a test, and the other protocols nested in
@@ -76,11 +77,11 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         if (type.getNestHost() != protocol.getNestHost()) {
             return false;
         }
-        var around =
+        var enclosing =
                 Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass).toList();
-        return around.stream().noneMatch(each -> each.isAssignableFrom(protocol))
+        return enclosing.stream().noneMatch(each -> each.isAssignableFrom(protocol))
                 && (protocol.getName().startsWith(type.getName() + "$")
-                        || around.stream()
+                        || enclosing.stream()
                                 .anyMatch(each ->
                                         each.isAnonymousClass()
                                                 || each.isLocalClass()
@@ -89,7 +90,7 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
                                                                 each))));
     }
 
-    /// True of the names of classes in a package and below it.
+    /// Returns a predicate for the names of classes in a package and its subpackages.
     public static Predicate<String> isIn(String packageName) {
         return name -> ClassIndex.isInPackage(name, packageName);
     }
@@ -105,7 +106,9 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         return new ModelClasses(protocol(classes, broken, where), classes);
     }
 
-    /// @param broken takes the names of those that cannot be loaded
+    /// Loads the given classes without initializing them.
+    ///
+    /// @param broken receives the names of the classes that cannot be loaded
     private static List<Class<?>> load(
             Map<String, byte[]> classFiles, ClassLoader loader, List<String> broken) {
         var classes = new ArrayList<Class<?>>();
@@ -120,11 +123,12 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     }
 
     public Model model() {
-        return Model.of(protocol, UnnestedRecords.of(this).taken());
+        return Model.of(protocol, UnnestedRecords.of(this).included());
     }
 
     private static Class<?> protocol(List<Class<?>> classes, List<String> broken, String where) {
-        var protocols = choose(classes.stream().filter(ModelClasses::isProtocol).toList(), where);
+        var protocols =
+                narrowDown(classes.stream().filter(ModelClasses::isProtocol).toList(), where);
         if (protocols.size() == 1) {
             return protocols.getFirst();
         }
@@ -132,7 +136,7 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         var rule =
                 names.isEmpty()
                         ? "no class implements Protocol (classes found: %d%s);"
-                                        .formatted(classes.size(), unusable(broken))
+                                        .formatted(classes.size(), describeLoadFailures(broken))
                                 + " write `public final class … implements Protocol<Bounds>`"
                         : "the model contains several protocols: %s; load them one at a time"
                                 .formatted(names);
@@ -141,21 +145,22 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
                 List.of(Diagnostic.of(where, rule)));
     }
 
-    /// Of several, the one that the file is named after, or those that are no specification.
-    private static List<Class<?>> choose(List<Class<?>> protocols, String where) {
+    /// Narrows several protocols down to the one that the file is named after, or otherwise to
+    /// those that are not specifications.
+    private static List<Class<?>> narrowDown(List<Class<?>> protocols, String where) {
         var file = String.valueOf(Path.of(where).getFileName());
         var named =
                 protocols.stream()
                         .filter(type -> file.equals(type.getSimpleName() + ".java"))
                         .toList();
-        var refined =
+        var implementations =
                 protocols.stream()
                         .filter(type -> !Specification.class.isAssignableFrom(type))
                         .toList();
-        return named.size() == 1 ? named : refined.isEmpty() ? protocols : refined;
+        return named.size() == 1 ? named : implementations.isEmpty() ? protocols : implementations;
     }
 
-    private static String unusable(List<String> broken) {
+    private static String describeLoadFailures(List<String> broken) {
         return broken.isEmpty() ? "" : "; failed to load: " + broken;
     }
 

@@ -33,7 +33,7 @@ import java.util.Set;
 final class ReachableCode {
 
     /// An instruction and its source location.
-    record Located(Class<?> type, String method, int line, Instruction instruction) {
+    record LocatedInstruction(Class<?> type, String method, int line, Instruction instruction) {
 
         Mistake.Site site() {
             var member = method.replaceAll("^lambda\\$(.*)\\$\\d+$|^<.*", "$1");
@@ -62,15 +62,16 @@ final class ReachableCode {
 
     private record Method(Class<?> type, MethodModel model) {
 
-        List<Located> body() {
-            var body = new ArrayList<Located>();
+        List<LocatedInstruction> body() {
+            var body = new ArrayList<LocatedInstruction>();
             int line = 0;
             for (var element : model.code().map(it -> it.elementList()).orElse(List.of())) {
                 if (element instanceof LineNumber number) {
                     line = number.line();
                 } else if (element instanceof Instruction instruction) {
                     body.add(
-                            new Located(type, model.methodName().stringValue(), line, instruction));
+                            new LocatedInstruction(
+                                    type, model.methodName().stringValue(), line, instruction));
                 }
             }
             return body;
@@ -86,7 +87,7 @@ final class ReachableCode {
     private final Map<Class<?>, List<Method>> used = new LinkedHashMap<>();
     private final Deque<Method> pending = new ArrayDeque<>();
     private final Set<Method> visited = new HashSet<>();
-    private final List<Located> instructions = new ArrayList<>();
+    private final List<LocatedInstruction> instructions = new ArrayList<>();
 
     ReachableCode(ModelClasses classes) {
         index = new ClassIndex(classes.protocol());
@@ -94,7 +95,7 @@ final class ReachableCode {
         ownClasses = Set.copyOf(classes.all());
         use(classes.protocol());
         Model.parts(classes.protocol()).forEach(this::use);
-        UnnestedRecords.of(classes).taken().forEach(this::use);
+        UnnestedRecords.of(classes).included().forEach(this::use);
         while (!pending.isEmpty()) {
             var method = pending.remove();
             if (visited.add(method)) {
@@ -104,12 +105,12 @@ final class ReachableCode {
     }
 
     /// The reachable instructions; those of one method are consecutive.
-    List<Located> instructions() {
+    List<LocatedInstruction> instructions() {
         return instructions;
     }
 
     /// The instructions of the model's own used classes, including methods that are never called.
-    List<Located> declared() {
+    List<LocatedInstruction> declared() {
         return used.values().stream()
                 .flatMap(List::stream)
                 .filter(method -> isOwn(method.type))
@@ -127,7 +128,7 @@ final class ReachableCode {
     }
 
     /// The instructions of a method of the model; empty for any other method.
-    List<Located> body(MemberRefEntry method) {
+    List<LocatedInstruction> body(MemberRefEntry method) {
         return resolve(method).map(Method::body).orElse(List.of());
     }
 
@@ -151,14 +152,14 @@ final class ReachableCode {
                 : Optional.empty();
     }
 
-    private void visit(Located at) {
-        instructions.add(at);
+    private void visit(LocatedInstruction located) {
+        instructions.add(located);
         var member =
-                at.instruction instanceof FieldInstruction field
+                located.instruction instanceof FieldInstruction field
                         ? Optional.<MemberRefEntry>of(field.field())
-                        : at.target();
+                        : located.target();
         member.flatMap(it -> modelClass(it.owner().asInternalName())).ifPresent(this::use);
-        at.target().flatMap(this::resolve).ifPresent(pending::add);
+        located.target().flatMap(this::resolve).ifPresent(pending::add);
     }
 
     private void use(Class<?> type) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// as in `self.votes().add(vote);`.
 final class StateMutationCheck {
 
-    private static final Set<String> CHANGING =
+    private static final Set<String> MUTATING_METHODS =
             Set.of(
                     "add",
                     "addAll",
@@ -62,40 +62,45 @@ final class StateMutationCheck {
                 .map(ExpressionStmt::getExpression)
                 .filter(MethodCallExpr.class::isInstance)
                 .map(MethodCallExpr.class::cast)
-                .filter(finder::changesWhatWasGiven)
+                .filter(finder::mutatesInput)
                 .map(finder::mistake);
     }
 
-    private boolean changesWhatWasGiven(MethodCallExpr call) {
-        return CHANGING.contains(call.getNameAsString())
+    private boolean mutatesInput(MethodCallExpr call) {
+        return MUTATING_METHODS.contains(call.getNameAsString())
                 && !isOwnMethod(call.getNameAsString())
                 && call.getScope()
-                        .flatMap(StateMutationCheck::root)
-                        .filter(r -> isGiven(call, r))
+                        .flatMap(StateMutationCheck::rootVariable)
+                        .filter(r -> isInputParameter(call, r))
                         .isPresent();
     }
 
-    /// A method that the model declares makes something new, whatever its name.
+    /// Returns true if the file declares a method with this name. Such a method is assumed to
+    /// return a copy, even if it is named `add` or `put`.
     private boolean isOwnMethod(String name) {
         return file.unit().findAll(MethodDeclaration.class).stream()
                 .anyMatch(method -> method.getNameAsString().equals(name));
     }
 
-    /// `self` in `self.votes()` and `self.log.entries`; nothing where there is no step into a part.
-    private static Optional<String> root(Expression part) {
-        var whole =
+    /// Returns the variable at the start of a chain of accessors, such as `self` in
+    /// `self.votes()` or `self.log.entries`. Returns empty for any other expression.
+    private static Optional<String> rootVariable(Expression part) {
+        var receiver =
                 switch (part) {
                     case FieldAccessExpr access -> Optional.of(access.getScope());
                     case MethodCallExpr call when call.getArguments().isEmpty() -> call.getScope();
                     default -> Optional.<Expression>empty();
                 };
-        return whole.flatMap(scope ->
-                scope instanceof NameExpr name ? Optional.of(name.getNameAsString()) : root(scope));
+        return receiver.flatMap(scope ->
+                scope instanceof NameExpr name
+                        ? Optional.of(name.getNameAsString())
+                        : rootVariable(scope));
     }
 
-    /// True when the name is a parameter of the method around, of a record type of the model.
-    private boolean isGiven(MethodCallExpr call, String name) {
-        return ParsedFile.around(call)
+    /// Returns true if the name is a parameter of the enclosing method, and is a packet or a
+    /// record of the model.
+    private boolean isInputParameter(MethodCallExpr call, String name) {
+        return ParsedFile.ancestors(call)
                 .filter(CallableDeclaration.class::isInstance)
                 .limit(1)
                 .flatMap(method -> ((CallableDeclaration<?>) method).getParameters().stream())

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /// and action parameters. Types that are used only inside a step are not checked.
 final class StateTypeCheck {
 
-    private static final List<Class<?>> SAYING_TYPES =
+    private static final List<Class<?>> STATE_DECLARING_INTERFACES =
             List.of(
                     HostAction.class,
                     Receive.class,
@@ -48,7 +48,7 @@ final class StateTypeCheck {
     private final ModelClasses classes;
     private final ValueTypes values;
     private final Set<Class<?>> seen = new HashSet<>();
-    private final Deque<Class<?>> todo = new ArrayDeque<>();
+    private final Deque<Class<?>> pending = new ArrayDeque<>();
     private final Set<Mistake> mistakes = new LinkedHashSet<>();
 
     private StateTypeCheck(ModelClasses classes) {
@@ -57,78 +57,83 @@ final class StateTypeCheck {
     }
 
     static List<Mistake> mistakes(ModelClasses classes) {
-        var walk = new StateTypeCheck(classes);
-        classes.all().forEach(walk::start);
-        while (!walk.todo.isEmpty()) {
-            walk.parts(walk.todo.remove());
+        var checker = new StateTypeCheck(classes);
+        classes.all().forEach(checker::checkRoot);
+        while (!checker.pending.isEmpty()) {
+            checker.checkFields(checker.pending.remove());
         }
-        return List.copyOf(walk.mistakes);
+        return List.copyOf(checker.mistakes);
     }
 
-    private void start(Class<?> type) {
+    private void checkRoot(Class<?> type) {
         if (Stream.of(Action.class, Claim.class, Message.class, Ghost.class)
                 .anyMatch(kind -> kind.isAssignableFrom(type))) {
-            carry(type, "", type);
+            checkStoredType(type, "", type);
         }
-        for (var kind : SAYING_TYPES) {
+        for (var kind : STATE_DECLARING_INTERFACES) {
             if (kind.isAssignableFrom(type)) {
                 for (var argument : kind.getTypeParameters()) {
-                    carry(type, "", TypeToken.of(type).resolveType(argument).getType());
+                    checkStoredType(type, "", TypeToken.of(type).resolveType(argument).getType());
                 }
             }
         }
     }
 
-    /// Something of this type is part of what is carried.
-    private void carry(Class<?> owner, String member, Type type) {
-        mentioned(type)
+    /// Checks each class in a type that is stored in a state or message, and queues the
+    /// model's own classes so that their fields are checked too.
+    private void checkStoredType(Class<?> owner, String member, Type type) {
+        classesIn(type)
                 .forEach(each -> {
-                    values.flawOf(each).ifPresent(flaw -> report(owner, member, each, flaw));
+                    values.problemOf(each)
+                            .ifPresent(problem -> report(owner, member, each, problem));
                     if (values.own().contains(each) && seen.add(each)) {
-                        todo.add(each);
+                        pending.add(each);
                     }
                 });
     }
 
-    /// What is no value itself is reported where it is declared, else where it is used.
-    private void report(Class<?> owner, String member, Class<?> type, TypeProblem flaw) {
-        var itself = member.isEmpty() && values.own().contains(type);
+    /// Reports a type that is not a value type: at the field that has this type, or at the
+    /// declaration of the type if no field is involved.
+    private void report(Class<?> owner, String member, Class<?> type, TypeProblem problem) {
+        var atDeclaration = member.isEmpty() && values.own().contains(type);
         var part = member.isEmpty() ? "" : " in %s.%s".formatted(owner.getSimpleName(), member);
         mistakes.add(
                 new Mistake(
-                        flaw.kind(),
-                        Mistake.Site.of(itself ? type : owner, member),
-                        "%s, but found %s%s".formatted(flaw.rule(), type.getSimpleName(), part),
-                        flaw.remedy()));
+                        problem.kind(),
+                        Mistake.Site.of(atDeclaration ? type : owner, member),
+                        "%s, but found %s%s".formatted(problem.rule(), type.getSimpleName(), part),
+                        problem.remedy()));
     }
 
-    /// The classes that a type is made of; those of its variables are known where it is used.
-    static Stream<Class<?>> mentioned(Type type) {
+    /// Returns the classes that a generic type mentions. Type variables are skipped, because
+    /// they are checked where they are bound.
+    static Stream<Class<?>> classesIn(Type type) {
         return switch (type) {
             case Class<?> plain -> Stream.of(plain);
             case ParameterizedType generic ->
                     Stream.concat(
-                            mentioned(generic.getRawType()),
+                            classesIn(generic.getRawType()),
                             Arrays.stream(generic.getActualTypeArguments())
-                                    .flatMap(StateTypeCheck::mentioned));
+                                    .flatMap(StateTypeCheck::classesIn));
             case WildcardType wildcard ->
-                    Arrays.stream(wildcard.getUpperBounds()).flatMap(StateTypeCheck::mentioned);
+                    Arrays.stream(wildcard.getUpperBounds()).flatMap(StateTypeCheck::classesIn);
             case GenericArrayType _ -> Stream.of(Object[].class);
             default -> Stream.empty();
         };
     }
 
-    private void parts(Class<?> type) {
+    private void checkFields(Class<?> type) {
         if (type.isRecord()) {
             for (var component : Records.components(type)) {
-                carry(type, component.getName(), component.getGenericType());
+                checkStoredType(type, component.getName(), component.getGenericType());
             }
         } else if (!type.isEnum()) {
             values.fieldsOf(type)
-                    .forEach(field -> carry(type, field.getName(), field.getGenericType()));
+                    .forEach(field ->
+                            checkStoredType(type, field.getName(), field.getGenericType()));
             classes.all().stream()
                     .filter(each -> each != type && type.isAssignableFrom(each))
-                    .forEach(each -> carry(each, "", each));
+                    .forEach(each -> checkStoredType(each, "", each));
         }
     }
 }

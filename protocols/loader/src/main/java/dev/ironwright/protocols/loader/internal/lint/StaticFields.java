@@ -34,37 +34,39 @@ record StaticFields(ValueTypes values) {
                     + " variables into a host's state, and use immutable constants such as"
                     + " List.of or records.";
 
-    /// Makers of collections that can change, beside their own constructors and factories.
-    private static final Pattern MAKERS =
+    /// Matches the utility methods that create mutable collections.
+    private static final Pattern MUTABLE_FACTORIES =
             Pattern.compile("(Lists|Sets|Maps|Queues)\\.new\\w+|Collections\\.synchronized\\w+");
 
-    /// What the classes tell. The fields of an enum's constants are there once, as static ones are.
+    /// Finds mutable static fields by reflection. The instance fields of an enum count as
+    /// static, because its constants are singletons.
     Stream<Mistake> in(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields())
                 .filter(field -> Modifier.isStatic(field.getModifiers()) || type.isEnum())
                 .filter(field -> !field.isSynthetic() && !field.isEnumConstant())
-                .flatMap(this::judged);
+                .flatMap(this::checkField);
     }
 
-    private Stream<Mistake> judged(Field field) {
+    private Stream<Mistake> checkField(Field field) {
         var site = Mistake.Site.of(field.getDeclaringClass(), field.getName());
         if (!Modifier.isFinal(field.getModifiers())) {
             return Stream.of(mistake(site, "It is not final."));
         }
-        return values.flawOf(field.getType()).stream()
-                .filter(flaw -> flaw.kind() == Mistake.Kind.MUTABLE_STATE)
+        return values.problemOf(field.getType()).stream()
+                .filter(problem -> problem.kind() == Mistake.Kind.MUTABLE_STATE)
                 .map(_ -> mistake(site, field.getType().getSimpleName() + " is mutable."));
     }
 
-    /// What the source tells beyond that.
+    /// Finds static fields that the source initializes with a mutable object.
     Stream<Mistake> in(ParsedFile file, TypeNames names) {
-        return Stream.concat(initialised(file), assigned(file))
-                .filter(given -> changes(given.value(), names))
-                .map(given -> mistake(given.site(file), begins(given.value())));
+        return Stream.concat(initializers(file), staticBlockAssignments(file))
+                .filter(assignment -> createsMutableObject(assignment.value(), names))
+                .map(assignment ->
+                        mistake(assignment.site(file), describeInitializer(assignment.value())));
     }
 
     /// An assignment to a static field.
-    private record Given(Node at, String field, Expression value) {
+    private record Assignment(Node at, String field, Expression value) {
 
         Mistake.Site site(ParsedFile file) {
             var site = file.siteOf(at);
@@ -78,21 +80,22 @@ record StaticFields(ValueTypes values) {
                 .flatMap(field -> field.getVariables().stream());
     }
 
-    private static Stream<Given> initialised(ParsedFile file) {
+    private static Stream<Assignment> initializers(ParsedFile file) {
         return fields(file)
                 .flatMap(field ->
                         field.getInitializer().stream()
-                                .map(value -> new Given(field, field.getNameAsString(), value)));
+                                .map(value ->
+                                        new Assignment(field, field.getNameAsString(), value)));
     }
 
-    private static Stream<Given> assigned(ParsedFile file) {
+    private static Stream<Assignment> staticBlockAssignments(ParsedFile file) {
         var names =
                 fields(file).map(VariableDeclarator::getNameAsString).collect(Collectors.toSet());
         return file.unit().findAll(InitializerDeclaration.class).stream()
                 .filter(InitializerDeclaration::isStatic)
                 .flatMap(block -> block.findAll(AssignExpr.class).stream())
-                .map(each -> new Given(each, each.getTarget().toString(), each.getValue()))
-                .filter(given -> names.contains(given.field()));
+                .map(each -> new Assignment(each, each.getTarget().toString(), each.getValue()))
+                .filter(assignment -> names.contains(assignment.field()));
     }
 
     private static boolean isStatic(FieldDeclaration field) {
@@ -103,14 +106,16 @@ record StaticFields(ValueTypes values) {
                         .isPresent();
     }
 
-    private boolean changes(Expression value, TypeNames names) {
+    private boolean createsMutableObject(Expression value, TypeNames names) {
         return switch (value) {
             case ObjectCreationExpr created ->
                     isMutable(created.getType().getNameWithScope(), names);
             case MethodCallExpr call when call.getScope().isPresent() -> {
                 var scope = call.getScope().get().toString();
                 yield isMutable(scope, names)
-                        || MAKERS.matcher(scope + "." + call.getNameAsString()).matches();
+                        || MUTABLE_FACTORIES
+                                .matcher(scope + "." + call.getNameAsString())
+                                .matches();
             }
             default -> false;
         };
@@ -118,20 +123,23 @@ record StaticFields(ValueTypes values) {
 
     private boolean isMutable(String type, TypeNames names) {
         return names.resolve(type)
-                .flatMap(values::flawOf)
-                .filter(flaw -> flaw.kind() == Mistake.Kind.MUTABLE_STATE)
+                .flatMap(values::problemOf)
+                .filter(problem -> problem.kind() == Mistake.Kind.MUTABLE_STATE)
                 .isPresent();
     }
 
-    private static String begins(Expression value) {
+    private static String describeInitializer(Expression value) {
         return "It is initialized to `"
                 + value.toString().lines().findFirst().orElse("")
                 + "`, which is mutable.";
     }
 
-    private static Mistake mistake(Mistake.Site site, String why) {
+    private static Mistake mistake(Mistake.Site site, String reason) {
         var type = site.type().substring(site.type().lastIndexOf('.') + 1).replace('$', '.');
         return new Mistake(
-                Mistake.Kind.STATIC_MUTABLE, site, RULE + type + "." + site.member(), why + REMEDY);
+                Mistake.Kind.STATIC_MUTABLE,
+                site,
+                RULE + type + "." + site.member(),
+                reason + REMEDY);
     }
 }

@@ -27,7 +27,8 @@ import java.util.Set;
 /// clause, and would therefore be silently ignored.
 final class UndeclaredRecords {
 
-    /// What a part of a model can be, with what must be written for it; the usual one first.
+    /// The interfaces that a record may have omitted. If several match, the first is
+    /// suggested.
     private static final List<Class<?>> KINDS =
             List.of(
                     Invariant.class,
@@ -47,9 +48,9 @@ final class UndeclaredRecords {
 
     static List<Mistake> in(ModelClasses classes) {
         return classes.all().stream()
-                .filter(type -> isPlain(type) && !ModelClasses.isProtocol(type))
+                .filter(type -> hasNoSupertypes(type) && !ModelClasses.isProtocol(type))
                 .flatMap(type ->
-                        kindOf(type)
+                        matchingInterface(type)
                                 .filter(_ -> !isUsed(type, classes.all()))
                                 .map(kind -> mistake(type, kind))
                                 .stream())
@@ -69,7 +70,7 @@ final class UndeclaredRecords {
                         .formatted(withArticle(kind), type.getSimpleName()),
                 ("The checker would ignore it. Write `record %s(…) implements %s`.%s"
                                 + " Remove the type if it is not needed.")
-                        .formatted(type.getSimpleName(), header(kind), others));
+                        .formatted(type.getSimpleName(), implementsClause(kind), others));
     }
 
     private static String withArticle(Class<?> kind) {
@@ -77,12 +78,13 @@ final class UndeclaredRecords {
         return ("AEIOU".indexOf(name.charAt(0)) < 0 ? "a " : "an ") + name;
     }
 
-    private static String header(Class<?> kind) {
+    private static String implementsClause(Class<?> kind) {
         return kind.getSimpleName() + (kind.getTypeParameters().length == 0 ? "" : "<…>");
     }
 
-    /// A class with a name that implements and extends nothing.
-    private static boolean isPlain(Class<?> type) {
+    /// Returns true for a named class or record that has no interfaces and no explicit
+    /// superclass.
+    private static boolean hasNoSupertypes(Class<?> type) {
         return !type.isInterface()
                 && !type.isAnonymousClass()
                 && !type.isLocalClass()
@@ -90,22 +92,22 @@ final class UndeclaredRecords {
                 && Set.of(Object.class, Record.class).contains(type.getSuperclass());
     }
 
-    private static Optional<Class<?>> kindOf(Class<?> type) {
+    private static Optional<Class<?>> matchingInterface(Class<?> type) {
         return KINDS.stream()
                 .filter(kind ->
                         Arrays.stream(kind.getMethods())
-                                .filter(wanted -> Modifier.isAbstract(wanted.getModifiers()))
-                                .allMatch(wanted -> declares(type, wanted)))
+                                .filter(required -> Modifier.isAbstract(required.getModifiers()))
+                                .allMatch(required -> declares(type, required)))
                 .findFirst();
     }
 
-    private static boolean declares(Class<?> type, Method wanted) {
+    private static boolean declares(Class<?> type, Method required) {
         return Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> method.getName().equals(wanted.getName()))
+                .filter(method -> method.getName().equals(required.getName()))
                 .anyMatch(method ->
-                        method.getParameterCount() == wanted.getParameterCount()
+                        method.getParameterCount() == required.getParameterCount()
                                 && !Modifier.isStatic(method.getModifiers())
-                                && gives(method, wanted)
+                                && hasMatchingReturnType(method, required)
                                 && !isAccessor(type, method));
     }
 
@@ -115,18 +117,20 @@ final class UndeclaredRecords {
                         .anyMatch(component -> component.getAccessor().equals(method));
     }
 
-    /// True when the answers are of one type: `List<Part>` is no list of anything else.
-    private static boolean gives(Method method, Method wanted) {
-        return switch (wanted.getGenericReturnType()) {
+    /// Returns true if a method's return type matches that of the interface method. Type
+    /// arguments count, so `List<String>` does not match `List<Part>`.
+    private static boolean hasMatchingReturnType(Method method, Method required) {
+        return switch (required.getGenericReturnType()) {
             case TypeVariable<?> _ -> true;
             case ParameterizedType generic
                     when generic.getActualTypeArguments()[0] instanceof Class<?> ->
                     generic.equals(method.getGenericReturnType());
-            default -> wanted.getReturnType().isAssignableFrom(method.getReturnType());
+            default -> required.getReturnType().isAssignableFrom(method.getReturnType());
         };
     }
 
-    /// True when another class uses it: then it is a helper, or a state.
+    /// Returns true if another class uses the type, which is then a helper or a state instead
+    /// of a forgotten claim.
     private static boolean isUsed(Class<?> type, List<Class<?>> all) {
         return all.stream()
                 .filter(other -> !(other.getName() + "$").startsWith(type.getName() + "$"))

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 /// Finds the actions, claims and pictures declared outside the protocol class and its
 /// interfaces.
 ///
-/// @param taken those added to the model, because they cannot belong to another protocol
-/// @param left those excluded from the model
-record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
+/// @param included those added to the model, because they cannot belong to another protocol
+/// @param excluded those excluded from the model
+record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
 
-    /// What a protocol is made of.
+    /// The kinds of record that a protocol declares.
     private static final List<Class<?>> PARTS = List.of(Action.class, Claim.class, Picture.class);
 
-    /// What only a protocol with hosts can be asked about.
-    private static final Set<Class<?>> OF_HOSTS =
+    /// The component types that only a protocol with hosts can provide.
+    private static final Set<Class<?>> HOST_COMPONENTS =
             Set.of(
                     At.class,
                     Hosts.class,
@@ -49,17 +49,18 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                     Change.class);
 
     /// An action, claim or picture that is excluded from the model, and the reason.
-    record Left(Class<?> type, String why) {
+    record Exclusion(Class<?> type, String reason) {
 
         Diagnostic warning(Sources sources) {
-            var what =
+            var kind =
                     PARTS.stream()
                             .filter(part -> part.isAssignableFrom(type))
                             .map(part -> part.getSimpleName().toLowerCase(Locale.ROOT))
                             .findFirst()
                             .orElseThrow();
             return sources.about(
-                    type, "the %s %s is left out: %s".formatted(what, type.getSimpleName(), why));
+                    type,
+                    "the %s %s is left out: %s".formatted(kind, type.getSimpleName(), reason));
         }
     }
 
@@ -74,43 +75,44 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                 Stream.concat(Stream.of(protocol), others.stream())
                         .flatMap(Model::parts)
                         .collect(Collectors.toSet());
-        var rivals = others.stream().filter(type -> type.getEnclosingClass() == null).toList();
+        var otherProtocols =
+                others.stream().filter(type -> type.getEnclosingClass() == null).toList();
         var names =
                 Model.parts(protocol)
                         .filter(UnnestedRecords::isPart)
                         .map(Class::getSimpleName)
                         .collect(Collectors.toCollection(HashSet::new));
-        var taken = new ArrayList<Class<?>>();
-        var left = new ArrayList<Left>();
+        var included = new ArrayList<Class<?>>();
+        var excluded = new ArrayList<Exclusion>();
         for (var type : classes.all()) {
             if (!isPart(type) || nested.contains(type)) {
                 continue;
             }
-            var within = type.getEnclosingClass();
-            boolean ours = isAbout(type, protocol);
-            if (!ours
+            var enclosing = type.getEnclosingClass();
+            boolean mentionsProtocol = mentionsTypesOf(type, protocol);
+            if (!mentionsProtocol
                     && others.stream()
                             .anyMatch(other ->
                                     !Specification.class.isAssignableFrom(other)
-                                            && isAbout(type, other))) {
+                                            && mentionsTypesOf(type, other))) {
                 continue;
             }
-            if (!ours && !belongs(type, rivals)) {
-                left.add(new Left(type, amongSeveral(protocol, rivals)));
-            } else if (within != null && Action.class.isAssignableFrom(type)) {
-                left.add(new Left(type, notImplemented(protocol, within)));
+            if (!mentionsProtocol && !isUnambiguous(type, otherProtocols)) {
+                excluded.add(new Exclusion(type, ambiguityReason(protocol, otherProtocols)));
+            } else if (enclosing != null && Action.class.isAssignableFrom(type)) {
+                excluded.add(new Exclusion(type, wrongEnclosingTypeReason(protocol, enclosing)));
             } else if (names.add(type.getSimpleName())) {
-                taken.add(type);
+                included.add(type);
             } else {
-                left.add(
-                        new Left(
+                excluded.add(
+                        new Exclusion(
                                 type,
                                 ("%s already has an action, claim or picture with that"
                                                 + " name; rename one of them")
                                         .formatted(protocol.getSimpleName())));
             }
         }
-        return new UnnestedRecords(List.copyOf(taken), List.copyOf(left));
+        return new UnnestedRecords(List.copyOf(included), List.copyOf(excluded));
     }
 
     static boolean isPart(Class<?> type) {
@@ -120,9 +122,10 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
                 && !type.isLocalClass();
     }
 
-    /// Whether a part's components or interfaces mention a type that is nested in the protocol.
-    /// The refinements of other protocols mention a specification's types too.
-    private static boolean isAbout(Class<?> part, Class<?> protocol) {
+    /// Returns true if the components or interfaces of an action, claim or picture mention a
+    /// type that is nested in the protocol. Always false for a specification, whose types the
+    /// refinements of other protocols mention too.
+    private static boolean mentionsTypesOf(Class<?> part, Class<?> protocol) {
         if (Specification.class.isAssignableFrom(protocol)) {
             return false;
         }
@@ -130,38 +133,40 @@ record UnnestedRecords(List<Class<?>> taken, List<Left> left) {
         return Stream.concat(
                         Arrays.stream(part.getGenericInterfaces()),
                         Arrays.stream(part.getDeclaredFields()).map(Field::getGenericType))
-                .flatMap(StateTypeCheck::mentioned)
+                .flatMap(StateTypeCheck::classesIn)
                 .anyMatch(own::contains);
     }
 
-    /// True when no other protocol can be meant: a specification has no hosts.
-    private static boolean belongs(Class<?> type, List<Class<?>> rivals) {
-        return rivals.isEmpty()
-                || (rivals.stream().allMatch(Specification.class::isAssignableFrom)
-                        && isOfHosts(type));
+    /// Returns true if the type cannot belong to another protocol: either there is none, or
+    /// the type involves hosts and all others are specifications, which have no hosts.
+    private static boolean isUnambiguous(Class<?> type, List<Class<?>> otherProtocols) {
+        return otherProtocols.isEmpty()
+                || (otherProtocols.stream().allMatch(Specification.class::isAssignableFrom)
+                        && involvesHosts(type));
     }
 
-    private static boolean isOfHosts(Class<?> type) {
+    private static boolean involvesHosts(Class<?> type) {
         return Action.class.isAssignableFrom(type)
                 ? !SharedAction.class.isAssignableFrom(type)
                 : type.isRecord()
                         && Arrays.stream(type.getRecordComponents())
-                                .anyMatch(component -> OF_HOSTS.contains(component.getType()));
+                                .anyMatch(
+                                        component -> HOST_COMPONENTS.contains(component.getType()));
     }
 
-    private static String amongSeveral(Class<?> protocol, List<Class<?>> rivals) {
+    private static String ambiguityReason(Class<?> protocol, List<Class<?>> otherProtocols) {
         return "it may belong to any of %s; nest it in the intended protocol"
                 .formatted(
-                        Stream.concat(Stream.of(protocol), rivals.stream())
+                        Stream.concat(Stream.of(protocol), otherProtocols.stream())
                                 .map(Class::getSimpleName)
                                 .toList());
     }
 
-    private static String notImplemented(Class<?> protocol, Class<?> within) {
-        return within.isInterface()
+    private static String wrongEnclosingTypeReason(Class<?> protocol, Class<?> enclosing) {
+        return enclosing.isInterface()
                 ? "%1$s does not implement %2$s, in which it is nested; write `class %1$s implements …, %2$s`"
-                        .formatted(protocol.getSimpleName(), within.getSimpleName())
+                        .formatted(protocol.getSimpleName(), enclosing.getSimpleName())
                 : "it is nested in %s; nest it in %s"
-                        .formatted(within.getSimpleName(), protocol.getSimpleName());
+                        .formatted(enclosing.getSimpleName(), protocol.getSimpleName());
     }
 }

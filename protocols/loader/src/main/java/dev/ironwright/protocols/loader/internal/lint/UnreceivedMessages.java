@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 final class UnreceivedMessages {
 
     private final Model model;
-    private final Map<Class<?>, ClassReferences> mentioned = new HashMap<>();
+    private final Map<Class<?>, ClassReferences> references = new HashMap<>();
 
     private UnreceivedMessages(ModelClasses classes) {
         this.model = classes.model();
-        classes.all().forEach(type -> mentioned.put(type, ClassReferences.by(type)));
+        classes.all().forEach(type -> references.put(type, ClassReferences.by(type)));
     }
 
     static List<Diagnostic> warnings(ModelClasses classes, Sources sources) {
@@ -39,31 +39,32 @@ final class UnreceivedMessages {
         }
         var finder = new UnreceivedMessages(classes);
         return messages.stream()
-                .filter(type -> !finder.isTaken(type) && finder.isSent(type))
-                .map(type -> sources.about(type, words(type)))
+                .filter(type -> !finder.isRead(type) && finder.isSent(type))
+                .map(type -> sources.about(type, warningText(type)))
                 .toList();
     }
 
-    private static String words(Class<?> type) {
+    private static String warningText(Class<?> type) {
         return ("the message %1$s is sent but never received by an action or read by a claim. Add"
                     + " an action that `implements Receive<…, %1$s>`, or correct the message type"
                     + " of an existing one")
                 .formatted(type.getSimpleName());
     }
 
-    private boolean isTaken(Class<?> message) {
+    private boolean isRead(Class<?> message) {
         return Stream.concat(
                                 model.actions().stream()
                                         .map(ActionType::message)
                                         .flatMap(Optional::stream),
-                                model.claims().stream().flatMap(UnreceivedMessages::read))
+                                model.claims().stream()
+                                        .flatMap(UnreceivedMessages::quantifiedMessages))
                         .anyMatch(type -> type.isAssignableFrom(message))
-                || mentioned.entrySet().stream()
-                        .anyMatch(each -> speaksOf(each.getKey(), each.getValue(), message));
+                || references.entrySet().stream()
+                        .anyMatch(each -> mayRead(each.getKey(), each.getValue(), message));
     }
 
-    /// The types of packets that a claim ranges over.
-    private static Stream<Class<?>> read(ClaimType claim) {
+    /// Returns the message types that a claim quantifies over.
+    private static Stream<Class<?>> quantifiedMessages(ClaimType claim) {
         return Stream.concat(claim.components().stream(), claim.witness().stream())
                 .flatMap(component ->
                         switch (component) {
@@ -75,24 +76,26 @@ final class UnreceivedMessages {
                         });
     }
 
-    /// True when a class does more with a message than to make one, as actions and the setup do.
-    private static boolean speaksOf(Class<?> type, ClassReferences code, Class<?> message) {
+    /// Returns true if a class other than an action may read the message. Only constructing
+    /// the message, as the setup does, does not count.
+    private static boolean mayRead(Class<?> type, ClassReferences code, Class<?> message) {
         if (type == message || Action.class.isAssignableFrom(type)) {
             return false;
         }
-        return isAround(type, message)
+        return isSupertypeOrEnclosing(type, message)
                 ? code.usesMember(message, name -> !name.equals("<init>"))
                 : code.names(message);
     }
 
-    /// True when the class names the message as a part, or as one of its kinds, whoever uses it.
-    private static boolean isAround(Class<?> type, Class<?> message) {
+    /// Returns true if the class is a supertype of the message or encloses it. Such a class
+    /// names the message even if it never uses it.
+    private static boolean isSupertypeOrEnclosing(Class<?> type, Class<?> message) {
         return type.isAssignableFrom(message)
                 || (message.getName() + "$").startsWith(type.getName() + "$");
     }
 
     private boolean isSent(Class<?> message) {
-        return mentioned.entrySet().stream()
+        return references.entrySet().stream()
                 .anyMatch(each ->
                         each.getKey() != message && each.getValue().usesMember(message, _ -> true));
     }

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /// @param own the model's classes
 record ValueTypes(Set<Class<?>> own) {
 
-    /// All of whose kinds change: nothing in the JDK or Guava that is one of these is a value.
-    private static final List<Class<?>> CHANGE =
+    /// The types whose JDK and Guava implementations are all mutable.
+    private static final List<Class<?>> MUTABLE_TYPES =
             List.of(
                     Queue.class,
                     ConcurrentMap.class,
@@ -43,12 +43,13 @@ record ValueTypes(Set<Class<?>> own) {
                     StringBuilder.class,
                     StringBuffer.class);
 
-    /// Whose implementations in the JDK and Guava all change, but for the Immutable ones.
+    /// The types whose JDK and Guava implementations are mutable, except those named
+    /// `Immutable…`.
     private static final List<Class<?>> CONTAINERS =
             List.of(Collection.class, Map.class, Multimap.class, Table.class);
 
-    /// What keeps the type from being a value, when it can be seen.
-    Optional<TypeProblem> flawOf(Class<?> type) {
+    /// Returns the reason why a type is not a value type, if its declaration reveals one.
+    Optional<TypeProblem> problemOf(Class<?> type) {
         if (type.isArray()) {
             return Optional.of(
                     TypeProblem.mutable(
@@ -57,22 +58,24 @@ record ValueTypes(Set<Class<?>> own) {
         if (type.isPrimitive() || type == Object.class) {
             return Optional.empty();
         }
-        return own.contains(type) ? ownFlawOf(type) : foreignFlawOf(type);
+        return own.contains(type) ? problemOfModelClass(type) : problemOfLibraryClass(type);
     }
 
-    /// Records are judged by their components, interfaces by what implements them, and an enum's
-    /// constants are there once: what changes in them counts as static.
-    private Optional<TypeProblem> ownFlawOf(Class<?> type) {
+    /// Returns the reason why one of the model's classes is not a value type, if any.
+    /// Component types and subclasses are checked separately, and the fields of an enum count
+    /// as static fields.
+    private Optional<TypeProblem> problemOfModelClass(Class<?> type) {
         if (type.isEnum()) {
             return Optional.empty();
         }
-        var changing = fieldsOf(type).filter(f -> !Modifier.isFinal(f.getModifiers())).findFirst();
-        if (changing.isPresent()) {
+        var nonFinalField =
+                fieldsOf(type).filter(f -> !Modifier.isFinal(f.getModifiers())).findFirst();
+        if (nonFinalField.isPresent()) {
             return Optional.of(
                     TypeProblem.mutable(
                             "The field %s of %s is not final; write %s as a record."
                                     .formatted(
-                                            changing.get().getName(),
+                                            nonFinalField.get().getName(),
                                             type.getSimpleName(),
                                             type.getSimpleName())));
         }
@@ -85,11 +88,11 @@ record ValueTypes(Set<Class<?>> own) {
                                         .formatted(type.getSimpleName())));
     }
 
-    private Optional<TypeProblem> foreignFlawOf(Class<?> type) {
+    private Optional<TypeProblem> problemOfLibraryClass(Class<?> type) {
         if (type.getName().startsWith("dev.ironwright.protocols.") || type.isEnum()) {
             return Optional.empty();
         }
-        if (changes(type)) {
+        if (isMutable(type)) {
             return Optional.of(
                     TypeProblem.mutable(
                             "Declare a List, Set or Map and copy it in the compact"
@@ -101,8 +104,8 @@ record ValueTypes(Set<Class<?>> own) {
                     TypeProblem.identity(
                             "Functions are compared by identity; use an enum or a record."));
         }
-        var single = type == Class.class || type == Void.class;
-        return single || Modifier.isAbstract(type.getModifiers()) || comparesValues(type)
+        var isSingleton = type == Class.class || type == Void.class;
+        return isSingleton || Modifier.isAbstract(type.getModifiers()) || comparesValues(type)
                 ? Optional.empty()
                 : Optional.of(
                         TypeProblem.identity(
@@ -110,14 +113,14 @@ record ValueTypes(Set<Class<?>> own) {
                                         .formatted(type.getSimpleName())));
     }
 
-    private static boolean changes(Class<?> type) {
+    private static boolean isMutable(Class<?> type) {
         var immutable = type.isInterface() || type.getSimpleName().startsWith("Immutable");
-        return (!immutable && isAny(type, CONTAINERS))
+        return (!immutable && isSubtypeOfAny(type, CONTAINERS))
                 || type.getName().startsWith("java.util.concurrent.atomic.")
-                || isAny(type, CHANGE);
+                || isSubtypeOfAny(type, MUTABLE_TYPES);
     }
 
-    private static boolean isAny(Class<?> type, List<Class<?>> kinds) {
+    private static boolean isSubtypeOfAny(Class<?> type, List<Class<?>> kinds) {
         return kinds.stream().anyMatch(kind -> kind.isAssignableFrom(type));
     }
 

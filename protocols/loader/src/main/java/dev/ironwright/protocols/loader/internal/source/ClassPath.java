@@ -24,7 +24,8 @@ public final class ClassPath {
 
     private ClassPath() {}
 
-    /// What every model may use besides the JDK: the protocols, their null marks, Guava and PCollections.
+    /// Returns the libraries that every model may use: the modelling API, JSpecify, Guava and
+    /// PCollections.
     public static List<Path> ofModels() {
         return Stream.of(Protocol.class, NullMarked.class, ImmutableList.class, PCollection.class)
                 .flatMap(type -> placeOf(type).stream())
@@ -52,6 +53,6 @@ public final class ClassPath {
     public static Map<String, byte[]> classesIn(Path entry) {
         return Files.isDirectory(entry)
                 ? Jar.classes(entry.resolve("."))
-                : Jar.inside(entry, Jar::classes);
+                : Jar.withRoot(entry, Jar::classes);
     }
 }

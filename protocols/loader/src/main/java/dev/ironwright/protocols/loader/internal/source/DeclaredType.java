@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param name the binary name, as returned by [Class#getName]
 public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) {
 
-    /// All its lines, from its doc comment on.
+    /// Returns the lines of the type, including its doc comment.
     public Span span() {
         var first = DocComment.firstLine(in.file().lines(), ParsedFile.lineOf(tree));
         return new Span(in.file(), first, lastLineOf(tree));
@@ -36,14 +36,15 @@ public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) 
                 .map(node -> new Span(in.file(), ParsedFile.lineOf(node), lastLineOf(node)));
     }
 
-    /// The line where the type, or a member of it, says its name.
+    /// Returns the line of a member's name, or of the type's name if there is no such member.
     public int lineOfName(String member) {
         var node = member(member).orElse(tree);
         return ParsedFile.lineOf(
                 node instanceof NodeWithSimpleName<?> named ? named.getName() : node);
     }
 
-    /// What declares the member: first by what the header says, then by the body.
+    /// Returns the declaration of a member. Record components and enum constants take
+    /// precedence over members of the body.
     private Optional<Node> member(String name) {
         var header =
                 switch (tree) {
@@ -51,15 +52,16 @@ public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) 
                     case EnumDeclaration constants -> constants.getEntries().stream();
                     default -> Stream.<Node>empty();
                 };
-        var body = tree.getMembers().stream().flatMap(DeclaredType::parts);
+        var body = tree.getMembers().stream().flatMap(DeclaredType::namedNodes);
         return Stream.<Node>concat(header, body)
                 .filter(node ->
                         node instanceof NodeWithSimpleName<?> n && n.getNameAsString().equals(name))
                 .findFirst();
     }
 
-    /// A field declaration declares several; a constructor is named as the machine names it.
-    private static Stream<? extends Node> parts(BodyDeclaration<?> member) {
+    /// Returns the named nodes of a member: each variable of a field declaration, and none for
+    /// a constructor, whose name in a class file is `<init>`.
+    private static Stream<? extends Node> namedNodes(BodyDeclaration<?> member) {
         return switch (member) {
             case FieldDeclaration field -> field.getVariables().stream();
             case ConstructorDeclaration _ -> Stream.empty();

@@ -10,37 +10,37 @@ import java.util.stream.Collectors;
 /// file.
 public final class DocComment {
 
-    /// A full stop before a small letter is an abbreviation's.
+    /// Matches the end of a sentence. A period before a lowercase letter ends an abbreviation.
     private static final Pattern SENTENCE_END = Pattern.compile("[.!?] +(?![a-z])");
 
     private DocComment() {}
 
-    /// The line on which the comment above line `declared` begins; `declared` when there is none.
+    /// The line on which the comment above line `declarationLine` begins; `declarationLine` when there is none.
     ///
-    /// @param declared the first line of the declaration with its annotations, from 1
-    static int firstLine(List<String> lines, int declared) {
-        var first = declared;
+    /// @param declarationLine the first line of the declaration with its annotations, from 1
+    static int firstLine(List<String> lines, int declarationLine) {
+        var first = declarationLine;
         while (first > 1 && lines.get(first - 2).strip().startsWith("///")) {
             first--;
         }
-        if (first == declared && first > 1 && lines.get(first - 2).strip().endsWith("*/")) {
+        if (first == declarationLine && first > 1 && lines.get(first - 2).strip().endsWith("*/")) {
             var opening = first - 1;
             while (opening > 1 && !lines.get(opening - 1).contains("/*")) {
                 opening--;
             }
-            return lines.get(opening - 1).strip().startsWith("/**") ? opening : declared;
+            return lines.get(opening - 1).strip().startsWith("/**") ? opening : declarationLine;
         }
         return first;
     }
 
-    /// The text of the comment above line `declared`, without what marks it as a comment.
-    static Optional<String> above(List<String> lines, int declared) {
-        var comment = lines.subList(firstLine(lines, declared) - 1, declared - 1);
-        var text = comment.stream().map(DocComment::bare).collect(Collectors.joining("\n"));
+    /// The text of the comment above line `declarationLine`, without what marks it as a comment.
+    static Optional<String> above(List<String> lines, int declarationLine) {
+        var comment = lines.subList(firstLine(lines, declarationLine) - 1, declarationLine - 1);
+        var text = comment.stream().map(DocComment::stripMarkers).collect(Collectors.joining("\n"));
         return comment.isEmpty() ? Optional.empty() : Optional.of(text.strip());
     }
 
-    private static String bare(String line) {
+    private static String stripMarkers(String line) {
         return line.strip()
                 .replaceFirst("^(///|/\\*\\*+|\\*(?!/))? ?", "")
                 .replaceFirst(" *\\*+/$", "");
@@ -71,8 +71,8 @@ public final class DocComment {
         return Optional.empty();
     }
 
-    private static int aboveAnnotations(List<String> lines, int declared) {
-        var first = declared;
+    private static int aboveAnnotations(List<String> lines, int declarationLine) {
+        var first = declarationLine;
         while (first > 1 && lines.get(first - 2).startsWith("@")) {
             first--;
         }

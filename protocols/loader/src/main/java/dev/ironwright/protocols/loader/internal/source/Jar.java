@@ -20,8 +20,9 @@ import java.util.function.Function;
 /// @param sources the Java files in the jar, if any
 public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
 
-    /// A second copy of these would be other classes than those that the workbench knows.
-    private static final List<String> BROUGHT =
+    /// The packages that Ironwright provides. A jar's copies are ignored, because they would
+    /// be incompatible with Ironwright's own classes.
+    private static final List<String> PROVIDED_PACKAGES =
             List.of(
                     "dev.ironwright.protocols.",
                     "com.google.common.",
@@ -29,7 +30,7 @@ public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
                     "org.pcollections.");
 
     public static Jar read(Path file) {
-        return inside(
+        return withRoot(
                 file,
                 root ->
                         new Jar(
@@ -40,10 +41,10 @@ public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
                                         .toList()));
     }
 
-    /// What `look` makes of the folder that the jar is.
-    static <T> T inside(Path jar, Function<Path, T> look) {
+    /// Opens a jar as a file system, and applies `reader` to its root folder.
+    static <T> T withRoot(Path jar, Function<Path, T> reader) {
         try (var files = FileSystems.newFileSystem(jar)) {
-            return look.apply(files.getPath("/"));
+            return reader.apply(files.getPath("/"));
         } catch (NoSuchFileException e) {
             throw new LoadException("no such file: " + jar, e);
         } catch (IOException | ProviderNotFoundException e) {
@@ -60,14 +61,15 @@ public record Jar(Map<String, byte[]> classes, List<SourceFile> sources) {
         for (var path : SourceReader.below(root, Jar::isClass)) {
             var file = nameIn(root, path);
             var name = file.substring(0, file.length() - ".class".length()).replace('/', '.');
-            if (BROUGHT.stream().noneMatch(name::startsWith)) {
+            if (PROVIDED_PACKAGES.stream().noneMatch(name::startsWith)) {
                 classes.put(name, bytes(path));
             }
         }
         return classes;
     }
 
-    /// Not a module's declaration, and not the classes for one version of Java alone.
+    /// Returns true for a class file, except `module-info.class` and the version-specific
+    /// classes under `META-INF`.
     private static boolean isClass(Path path) {
         return path.toString().endsWith(".class")
                 && !path.endsWith("module-info.class")

@@ -26,29 +26,29 @@ import java.util.stream.Stream;
 /// A Java file and its syntax tree, which may be incomplete after a parse error.
 public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> problems) {
 
-    /// A variant and an edit leave most files of a model as they were. Nobody changes a tree.
-    private static final Cache<SourceFile, ParsedFile> LATEST =
+    /// Caches parsed files, because an edit or variant leaves most of them unchanged. The
+    /// trees are never modified.
+    private static final Cache<SourceFile, ParsedFile> CACHE =
             CacheBuilder.newBuilder().maximumSize(64).softValues().build();
 
     public static ParsedFile of(SourceFile file) {
-        var known = LATEST.getIfPresent(file);
+        var known = CACHE.getIfPresent(file);
         if (known != null) {
             return known;
         }
-        var parsed = parsed(file);
-        LATEST.put(file, parsed);
+        var parsed = parse(file);
+        CACHE.put(file, parsed);
         return parsed;
     }
 
-    private static ParsedFile parsed(SourceFile file) {
+    private static ParsedFile parse(SourceFile file) {
         var configuration =
                 new ParserConfiguration()
                         .setLanguageLevel(LanguageLevel.JAVA_25)
                         .setAttributeComments(false);
         var result = new JavaParser(configuration).parse(file.text());
         var unit = result.getResult().orElseGet(CompilationUnit::new);
-        // Without one, a tree makes its printer when it is first needed, which may be in two
-        // threads.
+        // A tree would otherwise create its printer lazily, which is not thread-safe.
         unit.printer(new DefaultPrettyPrinter());
         return new ParsedFile(file, unit, result.getProblems());
     }
@@ -82,10 +82,17 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
                 .orElse(packageName().isEmpty() ? name : packageName() + "." + name);
     }
 
-    /// Where a node is: the innermost type with a name, its member, and the line.
+    /// Returns the location of a node: its innermost named type, its member and its line.
     public Mistake.Site siteOf(Node node) {
-        var type = chain(node).filter(ParsedFile::isNamedType).findFirst().map(this::binaryName);
-        var member = chain(node).takeWhile(each -> !isNamedType(each)).reduce((_, outer) -> outer);
+        var type =
+                selfAndAncestors(node)
+                        .filter(ParsedFile::isNamedType)
+                        .findFirst()
+                        .map(this::binaryName);
+        var member =
+                selfAndAncestors(node)
+                        .takeWhile(each -> !isNamedType(each))
+                        .reduce((_, outer) -> outer);
         return new Mistake.Site(
                 type.orElse(""),
                 member.map(ParsedFile::nameOf).orElse(""),
@@ -94,8 +101,8 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
                 Optional.empty());
     }
 
-    private static Stream<Node> chain(Node node) {
-        return Stream.concat(Stream.of(node), around(node));
+    private static Stream<Node> selfAndAncestors(Node node) {
+        return Stream.concat(Stream.of(node), ancestors(node));
     }
 
     private static String nameOf(Node member) {
@@ -106,8 +113,8 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
         };
     }
 
-    /// What a node is in, from the inside out.
-    public static Stream<Node> around(Node node) {
+    /// Returns the ancestors of a node, innermost first.
+    public static Stream<Node> ancestors(Node node) {
         return Stream.iterate(
                         node.getParentNode(), Optional::isPresent, n -> n.get().getParentNode())
                 .flatMap(Optional::stream);
@@ -117,12 +124,13 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
         return node.getBegin().map(begin -> begin.line).orElse(0);
     }
 
-    /// What kept the file from being parsed: the parser does not know all that the compiler does.
+    /// Returns a warning if the file could not be parsed. The parser does not support all
+    /// syntax that javac does.
     public Optional<Diagnostic> problem() {
-        return problems.stream().findFirst().map(this::unscanned);
+        return problems.stream().findFirst().map(this::notScannedWarning);
     }
 
-    private Diagnostic unscanned(Problem problem) {
+    private Diagnostic notScannedWarning(Problem problem) {
         var begin = problem.getLocation().flatMap(TokenRange::toRange).map(range -> range.begin);
         return Diagnostic.of(
                 file,

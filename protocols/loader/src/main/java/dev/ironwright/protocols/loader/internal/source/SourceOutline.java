@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// syntax errors has an outline too.
 public final class SourceOutline {
 
-    private static final Set<String> DECLARING = Set.of("class", "interface", "enum", "record");
+    private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
 
     private static final Pattern UNCLOSED_COMMENT =
             Pattern.compile("/\\*(?=(?>.*?(?=/\\*|\\*/))/\\*)", Pattern.DOTALL);
@@ -51,7 +51,7 @@ public final class SourceOutline {
                 case "package" -> packageName = isName(next) ? next : "";
                 case "import" -> imports.add(next);
                 default -> {
-                    if (DECLARING.contains(token) && isName(next)) {
+                    if (TYPE_KEYWORDS.contains(token) && isName(next)) {
                         types.add(type(next, tokens.subList(i + 2, tokens.size())));
                     } else if (isName(token)) {
                         names.add(token);
@@ -98,28 +98,28 @@ public final class SourceOutline {
     private Type type(String name, List<String> header) {
         var supertypes = new HashSet<String>();
         var components = new HashSet<String>();
-        int angles = 0;
-        int parentheses = 0;
+        int angleDepth = 0;
+        int parenthesisDepth = 0;
         boolean inherits = false;
         for (var token : header) {
-            boolean body = token.equals("{") && (inherits || parentheses <= 0);
+            boolean body = token.equals("{") && (inherits || parenthesisDepth <= 0);
             if (body || token.equals(";") || token.equals("permits")) {
                 break;
             }
             switch (token) {
-                case "<" -> angles++;
-                case ">" -> angles--;
-                case "(" -> parentheses++;
-                case ")" -> parentheses--;
-                case "extends" -> inherits |= angles == 0;
+                case "<" -> angleDepth++;
+                case ">" -> angleDepth--;
+                case "(" -> parenthesisDepth++;
+                case ")" -> parenthesisDepth--;
+                case "extends" -> inherits |= angleDepth == 0;
                 case "implements" -> {
                     inherits = true;
-                    angles = 0;
+                    angleDepth = 0;
                 }
                 default -> {
-                    if (inherits && angles == 0 && isName(token)) {
+                    if (inherits && angleDepth == 0 && isName(token)) {
                         supertypes.add(token.substring(token.lastIndexOf('.') + 1));
-                    } else if (parentheses > 0) {
+                    } else if (parenthesisDepth > 0) {
                         components.add(token);
                     }
                 }
@@ -135,16 +135,16 @@ public final class SourceOutline {
     /// Splits the text into qualified names and single characters.
     private static List<String> tokens(String text) {
         var tokens = new ArrayList<String>();
-        int at = 0;
-        while (at < text.length()) {
-            int end = endOfIgnored(text, at);
-            if (end == at) {
+        int offset = 0;
+        while (offset < text.length()) {
+            int end = endOfIgnored(text, offset);
+            if (end == offset) {
                 while (end < text.length()
                         && Character.isJavaIdentifierPart(text.codePointAt(end))) {
                     end = text.offsetByCodePoints(end, 1);
                 }
-                end = Math.max(end, at + 1);
-                var token = text.substring(at, end);
+                end = Math.max(end, offset + 1);
+                var token = text.substring(offset, end);
                 boolean continues =
                         !tokens.isEmpty()
                                 && (token.equals(".")
@@ -152,40 +152,44 @@ public final class SourceOutline {
                                         : isName(token) && tokens.getLast().endsWith("."));
                 tokens.add(continues ? tokens.removeLast() + token : token);
             }
-            at = end;
+            offset = end;
         }
         return tokens;
     }
 
-    /// Skips one blank, comment or literal. An unclosed one does not hide the rest of the file.
-    private static int endOfIgnored(String text, int at) {
-        char first = text.charAt(at);
+    /// Returns the offset after the whitespace character, comment or literal at `offset`, or `offset`
+    /// if there is none. Of an unclosed comment or literal, only the opening delimiter is
+    /// skipped.
+    private static int endOfIgnored(String text, int offset) {
+        char first = text.charAt(offset);
         if (first == '"' || first == '\'') {
             return endOfLiteral(
-                    text, at, text.startsWith("\"\"\"", at) ? "\"\"\"" : String.valueOf(first));
+                    text,
+                    offset,
+                    text.startsWith("\"\"\"", offset) ? "\"\"\"" : String.valueOf(first));
         }
-        if (text.startsWith("/*", at)) {
-            return Math.max(at, text.indexOf("*/", at + 2)) + 2;
+        if (text.startsWith("/*", offset)) {
+            return Math.max(offset, text.indexOf("*/", offset + 2)) + 2;
         }
-        if (text.startsWith("//", at)) {
-            int end = at;
+        if (text.startsWith("//", offset)) {
+            int end = offset;
             while (end < text.length() && !isLineEnd(text.charAt(end))) {
                 end++;
             }
             return end;
         }
-        return Character.isWhitespace(first) || Character.isSpaceChar(first) ? at + 1 : at;
+        return Character.isWhitespace(first) || Character.isSpaceChar(first) ? offset + 1 : offset;
     }
 
-    private static int endOfLiteral(String text, int at, String quote) {
-        int end = at + quote.length();
+    private static int endOfLiteral(String text, int offset, String quote) {
+        int end = offset + quote.length();
         while (end < text.length() && (quote.length() > 1 || !isLineEnd(text.charAt(end)))) {
             if (text.startsWith(quote, end)) {
                 return end + quote.length();
             }
             end += text.charAt(end) == '\\' ? 2 : 1;
         }
-        return at + quote.length();
+        return offset + quote.length();
     }
 
     private static boolean isLineEnd(char c) {

@@ -66,12 +66,13 @@ public final class SourceReader {
         return name.substring(0, name.length() - ".java".length());
     }
 
-    /// The Java files in a folder and below it, that of the protocol first.
+    /// Returns the Java files in a folder and its subfolders, with the protocol's file first.
     ///
-    /// A Maven or Gradle project stands for its main sources: its tests need more than a model may use.
+    /// For a Maven or Gradle project, only the main sources are read, because its tests need
+    /// libraries that a model cannot use.
     public static List<SourceFile> sources(Path folder) {
         var main = folder.resolve("src/main/java");
-        // A link to a folder is no folder; the dot makes it one.
+        // Appending "." makes the walk follow a symbolic link to the folder.
         var found =
                 below(
                                 (Files.isDirectory(main) ? main : folder).resolve("."),
@@ -111,23 +112,23 @@ public final class SourceReader {
 
     /// Returns whether a file name, without its folder, is that of a variant.
     public static boolean isVariant(String name) {
-        return isShown(name) && name.endsWith(".variant");
+        return isVisible(name) && name.endsWith(".variant");
     }
 
-    /// A Java file with classes in it, and not the declaration of a module or package.
+    /// Returns true for a Java file, except `module-info.java` and `package-info.java`.
     public static boolean isSource(Path file) {
         return isSource(nameOf(file)) && !Files.isDirectory(file);
     }
 
     /// Returns whether a file name, without its folder, is that of a Java class.
     public static boolean isSource(String name) {
-        var small = name.toLowerCase(Locale.ROOT);
-        return isShown(name) && small.endsWith(".java") && !small.endsWith("-info.java");
+        var lowerCase = name.toLowerCase(Locale.ROOT);
+        return isVisible(name) && lowerCase.endsWith(".java") && !lowerCase.endsWith("-info.java");
     }
 
-    /// Not one of the hidden files that editors and systems keep beside a text: `.#Lock.java` is a lock
-    /// of Emacs and often a link to nowhere, `._Lock.java` holds what macOS knows of the file.
-    private static boolean isShown(String name) {
+    /// Returns false for hidden files, such as the Emacs lock `.#Lock.java`, which is often a
+    /// dangling link, or the macOS metadata file `._Lock.java`.
+    private static boolean isVisible(String name) {
         return !name.startsWith(".");
     }
 
@@ -136,19 +137,19 @@ public final class SourceReader {
     }
 
     /// The files in a folder that are wanted, sorted.
-    public static List<Path> inside(Path folder, Predicate<Path> wanted) {
+    public static List<Path> inside(Path folder, Predicate<Path> filter) {
         try (var files = Files.list(folder)) {
-            return files.filter(wanted).sorted().toList();
+            return files.filter(filter).sorted().toList();
         } catch (IOException e) {
             throw unreadable(folder, e);
         }
     }
 
     /// The files in a folder and below it that are wanted, sorted; hidden folders are left out.
-    public static List<Path> below(Path folder, Predicate<Path> wanted) {
+    public static List<Path> below(Path folder, Predicate<Path> filter) {
         var found = new ArrayList<Path>();
         try {
-            Files.walkFileTree(folder, new Collector(folder, wanted, found));
+            Files.walkFileTree(folder, new Collector(folder, filter, found));
         } catch (IOException e) {
             throw unreadable(folder, e);
         }
@@ -165,12 +166,12 @@ public final class SourceReader {
     private static final class Collector extends SimpleFileVisitor<Path> {
 
         private final Path root;
-        private final Predicate<Path> wanted;
+        private final Predicate<Path> filter;
         private final List<Path> found;
 
-        Collector(Path root, Predicate<Path> wanted, List<Path> found) {
+        Collector(Path root, Predicate<Path> filter, List<Path> found) {
             this.root = root;
-            this.wanted = wanted;
+            this.filter = filter;
             this.found = found;
         }
 
@@ -184,7 +185,7 @@ public final class SourceReader {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (wanted.test(file)) {
+            if (filter.test(file)) {
                 found.add(file);
             }
             return FileVisitResult.CONTINUE;

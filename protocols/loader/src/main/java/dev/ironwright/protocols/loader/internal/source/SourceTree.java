@@ -87,7 +87,7 @@ public final class SourceTree {
 
     /// The files in the first file's folder, whatever their package.
     public List<SourceOutline> siblings() {
-        return in(folder);
+        return outlinesIn(folder);
     }
 
     /// Whether this is a test source while the first file is a main source.
@@ -106,7 +106,7 @@ public final class SourceTree {
         var files = new ArrayList<>(given);
         files.addAll(siblings());
         try {
-            roots.forEach(root -> files.addAll(in(root.resolve(name.replace('.', '/')))));
+            roots.forEach(root -> files.addAll(outlinesIn(root.resolve(name.replace('.', '/')))));
         } catch (InvalidPathException _) {
             // This file system cannot have a folder for the package.
         }
@@ -142,12 +142,12 @@ public final class SourceTree {
                             .toString()
                             .replace(root.getFileSystem().getSeparator(), ".");
             var files =
-                    in(next).stream()
+                    outlinesIn(next).stream()
                             .filter(file -> roots.size() > 1 || file.packageName().equals(name))
                             .toList();
             all.addAll(files);
             // A folder that has only files of other packages is another project.
-            if (name.isEmpty() || !files.isEmpty() || in(next).isEmpty()) {
+            if (name.isEmpty() || !files.isEmpty() || outlinesIn(next).isEmpty()) {
                 pending.addAll(list(next, SourceTree::isPackageFolder));
             }
         }
@@ -186,7 +186,7 @@ public final class SourceTree {
                 _ -> {
                     var found = new LinkedHashSet<SourceOutline>();
                     file.names().stream()
-                            .filter(name -> !file.declares(head(name)))
+                            .filter(name -> !file.declares(firstSegment(name)))
                             .forEach(name -> resolve(file, name).ifPresent(found::add));
                     found.remove(file);
                     return found;
@@ -196,31 +196,31 @@ public final class SourceTree {
     /// The file that declares the type with which a name begins. A missing import of the protocol
     /// or a sibling's wrong package does not hide a reference: the compiler has to report those.
     public Optional<SourceOutline> resolve(SourceOutline from, String name) {
-        var head = head(name);
+        var head = firstSegment(name);
         var suffix = "." + head;
         for (var imported : from.imports()) {
             if (imported.endsWith(suffix)) {
-                return qualified(imported).or(() -> misplaced(from, head));
+                return resolveQualified(imported).or(() -> resolveMisplaced(from, head));
             }
         }
         return Optional.ofNullable(types(from.packageName()).get(head))
                 .or(() ->
                         from.imports().stream()
                                 .filter(it -> it.endsWith("."))
-                                .flatMap(it -> qualified(it + head).stream())
+                                .flatMap(it -> resolveQualified(it + head).stream())
                                 .findFirst())
-                .or(() -> qualified(name))
-                .or(() -> misplaced(from, head));
+                .or(() -> resolveQualified(name))
+                .or(() -> resolveMisplaced(from, head));
     }
 
-    private Optional<SourceOutline> misplaced(SourceOutline from, String type) {
+    private Optional<SourceOutline> resolveMisplaced(SourceOutline from, String type) {
         return Optional.ofNullable(types(main.packageName()).get(type))
                 .filter(file -> file.equals(main) || siblings().contains(from));
     }
 
-    private Optional<SourceOutline> qualified(String name) {
+    private Optional<SourceOutline> resolveQualified(String name) {
         for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
-            var file = types(name.substring(0, dot)).get(head(name.substring(dot + 1)));
+            var file = types(name.substring(0, dot)).get(firstSegment(name.substring(dot + 1)));
             if (file != null) {
                 return Optional.of(file);
             }
@@ -228,7 +228,7 @@ public final class SourceTree {
         return Optional.empty();
     }
 
-    private static String head(String name) {
+    private static String firstSegment(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
     }
@@ -246,20 +246,21 @@ public final class SourceTree {
         if (type.supertypes().isEmpty() || !seen.add(type)) {
             return false;
         }
-        var homes = new ArrayList<>(references(file));
-        homes.add(file);
+        var declaringFiles = new ArrayList<>(references(file));
+        declaringFiles.add(file);
         for (var name : type.supertypes()) {
-            boolean isOurs =
+            boolean usesModellingApi =
                     file.names().stream().anyMatch(it -> it.startsWith("dev.ironwright."))
                             || siblings().contains(file)
                             || references(file).contains(main);
-            if (names.contains(name) && isOurs) {
+            if (names.contains(name) && usesModellingApi) {
                 return true;
             }
-            for (var home : homes) {
-                if (home.types().stream()
-                        .anyMatch(
-                                it -> it.name().equals(name) && inherits(home, it, names, seen))) {
+            for (var declaringFile : declaringFiles) {
+                if (declaringFile.types().stream()
+                        .anyMatch(it ->
+                                it.name().equals(name)
+                                        && inherits(declaringFile, it, names, seen))) {
                     return true;
                 }
             }
@@ -267,11 +268,11 @@ public final class SourceTree {
         return false;
     }
 
-    private List<SourceOutline> in(Path directory) {
+    private List<SourceOutline> outlinesIn(Path directory) {
         return folders.computeIfAbsent(
                 absolute(directory),
-                whole ->
-                        list(whole, SourceReader::isSource).stream()
+                absolutePath ->
+                        list(absolutePath, SourceReader::isSource).stream()
                                 .filter(Files::isRegularFile)
                                 .flatMap(file -> read(file).stream())
                                 .toList());

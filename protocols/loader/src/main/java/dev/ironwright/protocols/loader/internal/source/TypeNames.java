@@ -20,7 +20,7 @@ public final class TypeNames {
     private final ParsedFile file;
     private final ClassLoader loader;
     private final Set<String> declared;
-    private final Map<String, Optional<Class<?>>> known = new HashMap<>();
+    private final Map<String, Optional<Class<?>>> cache = new HashMap<>();
 
     public TypeNames(ParsedFile file, ClassLoader loader) {
         this.file = file;
@@ -32,17 +32,17 @@ public final class TypeNames {
                         .collect(Collectors.toSet());
     }
 
-    /// The class of this name, simple or written with dots. Nothing for one that the file itself
-    /// declares, and for what is no class: names of classes are known by their capital letter.
+    /// Resolves a simple or qualified class name. Returns empty for a class that the file
+    /// declares, and for a name that does not start with an uppercase letter.
     public Optional<Class<?>> resolve(String name) {
         var simple = name.substring(name.lastIndexOf('.') + 1);
         if (simple.isEmpty() || !Character.isUpperCase(simple.charAt(0))) {
             return Optional.empty();
         }
-        var found = known.get(name);
+        var found = cache.get(name);
         if (found == null) {
-            found = name.equals(simple) ? simple(name) : dotted(name, simple);
-            known.put(name, found);
+            found = name.equals(simple) ? resolveSimple(name) : resolveQualified(name, simple);
+            cache.put(name, found);
         }
         return found;
     }
@@ -54,15 +54,15 @@ public final class TypeNames {
                 .findFirst();
     }
 
-    private Optional<Class<?>> ownerOf(String member, ImportDeclaration statically) {
-        var name = statically.getNameAsString();
-        if (!statically.isAsterisk()) {
+    private Optional<Class<?>> ownerOf(String member, ImportDeclaration staticImport) {
+        var name = staticImport.getNameAsString();
+        if (!staticImport.isAsterisk()) {
             var dot = name.lastIndexOf('.');
             return name.substring(dot + 1).equals(member)
-                    ? named(name.substring(0, dot))
+                    ? loadClass(name.substring(0, dot))
                     : Optional.empty();
         }
-        return named(name).filter(owner -> hasMember(owner, member));
+        return loadClass(name).filter(owner -> hasMember(owner, member));
     }
 
     private static boolean hasMember(Class<?> owner, String member) {
@@ -70,14 +70,14 @@ public final class TypeNames {
                 .anyMatch(each -> each.getName().equals(member));
     }
 
-    private Optional<Class<?>> dotted(String name, String simple) {
+    private Optional<Class<?>> resolveQualified(String name, String simple) {
         var outer = name.substring(0, name.length() - simple.length() - 1);
         return resolve(outer)
-                .flatMap(type -> named(type.getName() + "." + simple))
-                .or(() -> named(name));
+                .flatMap(type -> loadClass(type.getName() + "." + simple))
+                .or(() -> loadClass(name));
     }
 
-    private Optional<Class<?>> simple(String name) {
+    private Optional<Class<?>> resolveSimple(String name) {
         if (declared.contains(name)) {
             return Optional.empty();
         }
@@ -85,26 +85,26 @@ public final class TypeNames {
                 .map(NodeWithName::getNameAsString)
                 .filter(imported -> imported.endsWith("." + name))
                 .findFirst()
-                .map(this::named)
+                .map(this::loadClass)
                 .orElseGet(() -> fromPackages(name));
     }
 
     private Optional<Class<?>> fromPackages(String name) {
-        var bulk =
+        var onDemand =
                 imports(each -> !each.isStatic() && (each.isAsterisk() || each.isModule()))
                         .flatMap(TypeNames::packages);
-        return Stream.of(Stream.of(file.packageName()), bulk, Stream.of("java.lang"))
+        return Stream.of(Stream.of(file.packageName()), onDemand, Stream.of("java.lang"))
                 .flatMap(packages -> packages)
                 .map(each -> each.isEmpty() ? name : each + "." + name)
-                .flatMap(each -> named(each).stream())
+                .flatMap(each -> loadClass(each).stream())
                 .findFirst();
     }
 
-    private static Stream<String> packages(ImportDeclaration bulk) {
-        if (!bulk.isModule()) {
-            return Stream.of(bulk.getNameAsString());
+    private static Stream<String> packages(ImportDeclaration onDemand) {
+        if (!onDemand.isModule()) {
+            return Stream.of(onDemand.getNameAsString());
         }
-        return ModuleLayer.boot().findModule(bulk.getNameAsString()).stream()
+        return ModuleLayer.boot().findModule(onDemand.getNameAsString()).stream()
                 .flatMap(module -> module.getDescriptor().exports().stream())
                 .filter(exports -> !exports.isQualified())
                 .map(ModuleDescriptor.Exports::source);
@@ -114,15 +114,16 @@ public final class TypeNames {
         return file.unit().getImports().stream().filter(wanted);
     }
 
-    /// The class of this full name, in which a dot may also stand before a nested class.
-    private Optional<Class<?>> named(String name) {
+    /// Loads a class by its fully qualified name, in which a dot may also precede a nested
+    /// class.
+    private Optional<Class<?>> loadClass(String name) {
         try {
             return Optional.of(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError _) {
             var dot = name.lastIndexOf('.');
             return dot < 0
                     ? Optional.empty()
-                    : named(name.substring(0, dot) + "$" + name.substring(dot + 1));
+                    : loadClass(name.substring(0, dot) + "$" + name.substring(dot + 1));
         }
     }
 }

@@ -47,29 +47,29 @@ final class VariantFile {
     }
 
     private void read() {
-        var at = 0;
-        while (at < lines.size() && !isEdit(lines.get(at))) {
-            header(at + 1, lines.get(at));
-            at++;
+        var index = 0;
+        while (index < lines.size() && !isEdit(lines.get(index))) {
+            readHeaderLine(index + 1, lines.get(index));
+            index++;
         }
-        while (at < lines.size()) {
-            at = lines.get(at).isBlank() ? at + 1 : hunk(at);
+        while (index < lines.size()) {
+            index = lines.get(index).isBlank() ? index + 1 : readHunk(index);
         }
         if (hunks.isEmpty() && settings.isEmpty() && goals.isEmpty() && !symbolic) {
-            throw wrong(
+            throw syntaxError(
                     lines.size(),
                     "the variant changes nothing; add `- old` and `+ new` lines, or"
                             + " `set: name=value`");
         }
     }
 
-    private void header(int number, String line) {
+    private void readHeaderLine(int number, String line) {
         if (line.startsWith("expect:")) {
             expect = Optional.of(line.substring("expect:".length()).strip());
         } else if (line.startsWith("set:")) {
             var setting = line.substring("set:".length()).split("=", 2);
             if (setting.length < 2) {
-                throw wrong(number, "the setting has no value; write `set: name=value`");
+                throw syntaxError(number, "the setting has no value; write `set: name=value`");
             }
             settings.put(setting[0].strip(), setting[1].strip());
         } else if (line.startsWith("goal:")) {
@@ -77,23 +77,24 @@ final class VariantFile {
         } else if (line.matches("search:\\s*\\S+\\s*")) {
             symbolic = line.substring("search:".length()).strip().equals("symbolic");
             if (!symbolic) {
-                throw wrong(number, "unknown search; write `search: symbolic`, or omit the line");
+                throw syntaxError(
+                        number, "unknown search; write `search: symbolic`, or omit the line");
             }
         } else {
             story.add(line.strip());
         }
     }
 
-    /// Reads the hunk that begins at this index; gives the index after it.
-    private int hunk(int begin) {
+    /// Reads the hunk that starts at a line index, and returns the index of the line after it.
+    private int readHunk(int begin) {
         var oldLines = new ArrayList<String>();
         var newLines = new ArrayList<String>();
-        var at = begin;
-        for (; at < lines.size() && !lines.get(at).isBlank(); at++) {
-            var line = lines.get(at);
+        var index = begin;
+        for (; index < lines.size() && !lines.get(index).isBlank(); index++) {
+            var line = lines.get(index);
             if (!isEdit(line) || (line.charAt(0) == '-' && !newLines.isEmpty())) {
-                throw wrong(
-                        at + 1,
+                throw syntaxError(
+                        index + 1,
                         "unexpected line in a hunk; write `- old` lines, then `+ new`"
                                 + " lines, then a blank line");
             }
@@ -101,11 +102,11 @@ final class VariantFile {
                     .add(line.length() < 2 ? "" : line.substring(2));
         }
         if (oldLines.isEmpty()) {
-            throw wrong(
+            throw syntaxError(
                     begin + 1, "the hunk has no lines to replace; begin it with a `- old` line");
         }
         hunks.add(new Variant.Hunk(begin + 1, oldLines, newLines));
-        return at;
+        return index;
     }
 
     private static boolean isEdit(String line) {
@@ -115,8 +116,8 @@ final class VariantFile {
                 || line.startsWith("+ ");
     }
 
-    private LoadException wrong(int line, String rule) {
-        var diagnostic = Diagnostic.of(file, line, 0, rule);
+    private LoadException syntaxError(int line, String problem) {
+        var diagnostic = Diagnostic.of(file, line, 0, problem);
         return new LoadException("the variant cannot be read: " + file.name(), List.of(diagnostic));
     }
 }

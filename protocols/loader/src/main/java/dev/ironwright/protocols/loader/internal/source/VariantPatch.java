@@ -43,7 +43,7 @@ public record VariantPatch(SourceFile file, Variant variant) {
     }
 
     /// A source location that matches the old lines of a hunk.
-    private record Spot(SourceFile file, int line) {
+    private record Match(SourceFile file, int line) {
 
         @Override
         public String toString() {
@@ -55,37 +55,38 @@ public record VariantPatch(SourceFile file, Variant variant) {
     ///
     /// @throws LoadException naming the hunks whose old lines do not occur exactly once
     public List<SourceFile> applyTo(List<SourceFile> sources) {
-        var places = new HashMap<SourceFile, TreeMap<Integer, Variant.Hunk>>();
-        var complaints = new ArrayList<Diagnostic>();
+        var hunksByLine = new HashMap<SourceFile, TreeMap<Integer, Variant.Hunk>>();
+        var errors = new ArrayList<Diagnostic>();
         for (var hunk : variant.hunks()) {
-            var found = sources.stream().flatMap(file -> spotsOf(hunk, file)).toList();
+            var found = sources.stream().flatMap(file -> matchesOf(hunk, file)).toList();
             if (found.size() != 1) {
-                complaints.add(complaint(hunk, sources, found));
+                errors.add(matchCountError(hunk, sources, found));
                 continue;
             }
-            var spot = found.getFirst();
-            var there = places.computeIfAbsent(spot.file, _ -> new TreeMap<>());
-            if (overlaps(there, spot.line, hunk)) {
-                complaints.add(
-                        about(
+            var match = found.getFirst();
+            var fileHunks = hunksByLine.computeIfAbsent(match.file, _ -> new TreeMap<>());
+            if (overlaps(fileHunks, match.line, hunk)) {
+                errors.add(
+                        errorAt(
                                 hunk,
                                 "two hunks change the same lines; merge the hunks that overlap at "
-                                        + spot));
+                                        + match));
             } else {
-                there.put(spot.line, hunk);
+                fileHunks.put(match.line, hunk);
             }
         }
-        if (!complaints.isEmpty()) {
+        if (!errors.isEmpty()) {
             throw new LoadException(
                     "the variant %s does not match the source in %s"
                             .formatted(variant.name(), names(sources)),
-                    complaints);
+                    errors);
         }
         return sources.stream()
                 .map(file ->
-                        places.containsKey(file)
+                        hunksByLine.containsKey(file)
                                 ? new SourceFile(
-                                        file.name(), edited(file.lines(), places.get(file)))
+                                        file.name(),
+                                        applyHunks(file.lines(), hunksByLine.get(file)))
                                 : file)
                 .toList();
     }
@@ -94,7 +95,7 @@ public record VariantPatch(SourceFile file, Variant variant) {
         return sources.stream().map(SourceFile::name).collect(Collectors.joining(","));
     }
 
-    private static Stream<Spot> spotsOf(Variant.Hunk hunk, SourceFile file) {
+    private static Stream<Match> matchesOf(Variant.Hunk hunk, SourceFile file) {
         var old = hunk.oldLines();
         var lines = file.lines();
         return IntStream.rangeClosed(0, lines.size() - old.size())
@@ -102,33 +103,35 @@ public record VariantPatch(SourceFile file, Variant variant) {
                         IntStream.range(0, old.size())
                                 .allMatch(
                                         i -> lines.get(at + i).strip().equals(old.get(i).strip())))
-                .mapToObj(at -> new Spot(file, at));
+                .mapToObj(at -> new Match(file, at));
     }
 
     private static boolean overlaps(
-            TreeMap<Integer, Variant.Hunk> places, int at, Variant.Hunk hunk) {
-        var before = places.floorEntry(at);
-        var after = places.ceilingKey(at);
+            TreeMap<Integer, Variant.Hunk> hunksByLine, int at, Variant.Hunk hunk) {
+        var before = hunksByLine.floorEntry(at);
+        var after = hunksByLine.ceilingKey(at);
         return (before != null && before.getKey() + before.getValue().oldLines().size() > at)
                 || (after != null && at + hunk.oldLines().size() > after);
     }
 
-    private static String edited(List<String> lines, TreeMap<Integer, Variant.Hunk> places) {
+    private static String applyHunks(
+            List<String> lines, TreeMap<Integer, Variant.Hunk> hunksByLine) {
         var edited = new ArrayList<String>();
         for (int at = 0; at < lines.size(); at++) {
-            var hunk = places.get(at);
+            var hunk = hunksByLine.get(at);
             if (hunk == null) {
                 edited.add(lines.get(at));
             } else {
-                edited.addAll(indented(hunk, lines.get(at)));
+                edited.addAll(reindent(hunk, lines.get(at)));
                 at += hunk.oldLines().size() - 1;
             }
         }
         return String.join("\n", edited) + "\n";
     }
 
-    /// The new lines, indented against `first` as they are against the hunk's first old line.
-    private static List<String> indented(Variant.Hunk hunk, String first) {
+    /// Returns the hunk's new lines, re-indented by the difference between the matched source
+    /// line `first` and the hunk's first old line.
+    private static List<String> reindent(Variant.Hunk hunk, String first) {
         var shift = indent(first) - indent(hunk.oldLines().getFirst());
         return hunk.newLines().stream()
                 .map(line -> " ".repeat(Math.max(0, indent(line) + shift)) + line.strip())
@@ -140,8 +143,9 @@ public record VariantPatch(SourceFile file, Variant variant) {
         return line.length() - line.stripLeading().length();
     }
 
-    private Diagnostic complaint(Variant.Hunk hunk, List<SourceFile> sources, List<Spot> found) {
-        return about(
+    private Diagnostic matchCountError(
+            Variant.Hunk hunk, List<SourceFile> sources, List<Match> found) {
+        return errorAt(
                 hunk,
                 "the old lines of a hunk must occur exactly once in %s, but occur %d times%s"
                         .formatted(
@@ -153,7 +157,7 @@ public record VariantPatch(SourceFile file, Variant variant) {
                                                 .formatted(found)));
     }
 
-    private Diagnostic about(Variant.Hunk hunk, String message) {
+    private Diagnostic errorAt(Variant.Hunk hunk, String message) {
         return Diagnostic.of(file, hunk.line(), 0, message);
     }
 }

@@ -33,7 +33,7 @@ class SourceReaderTest {
     }
 
     @Test
-    void whatEditorsAndSystemsKeepBesideASourceIsNone() throws IOException {
+    void editorBackupsAndHiddenFilesAreIgnored() throws IOException {
         var file = write("Toy.java", TOY.text());
         var _ = Files.createSymbolicLink(folder.resolve(".#Toy.java"), Path.of("me@here.1:2"));
         Files.write(folder.resolve("._Toy.java"), new byte[] {0, 5, 22, 7, (byte) 0xFF});
@@ -51,31 +51,32 @@ class SourceReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Piece (old.java", "Piece[1].java", "Piece*.java", "+.java"})
-    void theNameOfAFileBesideIsTakenAsItIs(String odd) throws IOException {
+    void siblingFileWithSpecialCharactersInNameDoesNotBreakLoading(String unusualName)
+            throws IOException {
         var model = ModelText.with("", "record Note(Piece piece) implements Message {}");
         var file = write("Toy.java", model.text());
         var piece = "package toys;\nrecord Piece(int n) {}\n";
         var _ = write("Piece.java", piece);
-        var _ = write(odd, piece);
+        var _ = write(unusualName, piece);
         assertEquals(2, Loader.load(file.toString()).sources().files().size());
         assertEquals(2, Loader.sources(file.toString()).files().size());
     }
 
     @Test
-    void anEndingMayBeInCapitals() throws IOException {
+    void uppercaseFileExtensionIsAccepted() throws IOException {
         assertEquals("toy", Loader.load(write("TOY.JAVA", TOY.text()).toString()).name());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ":small"})
-    void noNameIsNoModel(String spec) {
-        var refused = assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
-        assertTrue(refused.startsWith("the model name \"" + spec + "\" is empty"), refused);
+    void emptyModelNameIsRejected(String spec) {
+        var message = assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
+        assertTrue(message.startsWith("the model name \"" + spec + "\" is empty"), message);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void aMarkedEncodingIsRead(String name) throws IOException {
+    void encodingIsDetectedFromByteOrderMark(String name) throws IOException {
         var charset = Charset.forName(name);
         var file = folder.resolve("Toy.java");
         Files.writeString(file, "\uFEFF" + TOY.text(), charset);
@@ -94,17 +95,17 @@ class SourceReaderTest {
                     IBM850       | 3 | byte 0x82
                     UTF-16LE     | 1 | UTF-16 without a byte-order mark
                     """)
-    void anEncodingWithoutAMarkIsRefusedWithItsLine(String charset, int line, String cause)
+    void nonUtf8FileWithoutByteOrderMarkIsRejectedWithLine(String charset, int line, String cause)
             throws IOException {
         for (var name : new String[] {"Toy.java", "Toy.odd.variant"}) {
             var _ = write("Toy.java", TOY.text());
             Files.writeString(folder.resolve(name), "a\nb\n  é", Charset.forName(charset));
             var spec = folder.resolve("Toy.java") + (name.equals("Toy.java") ? "" : ":odd");
             var thrown = assertThrows(LoadException.class, () -> Loader.load(spec));
-            var said = thrown.diagnostics().getFirst();
-            assertEquals(folder.resolve(name).toString(), said.file());
-            assertEquals(line, said.line());
-            assertTrue(said.message().contains(cause), said.message());
+            var diagnostic = thrown.diagnostics().getFirst();
+            assertEquals(folder.resolve(name).toString(), diagnostic.file());
+            assertEquals(line, diagnostic.line());
+            assertTrue(diagnostic.message().contains(cause), diagnostic.message());
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,7 +71,7 @@ class VariantPropertiesTest {
     @Test
     void hunksInAnyOrderReplaceExactlyTheirLines() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            var sample = Sample.of(new Random(seed));
+            var sample = Sample.of(Seeds.random(seed));
             var patch = parse(sample.text.replace("\n", seed % 2 == 0 ? "\n" : "\r\n"));
             assertEquals(sample.settings, patch.variant().settings(), "seed " + seed);
             assertEquals(Optional.of("violated Agreement 7"), patch.variant().expect());
@@ -79,10 +80,10 @@ class VariantPropertiesTest {
     }
 
     @Test
-    void aDamagedVariantIsAppliedOrRejectedAtOneOfItsLines() {
+    void corruptedVariantIsAppliedOrRejectedWithValidLineNumber() {
         int rejected = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var damaged = new StringBuilder(Sample.of(random).text);
             int at = random.nextInt(damaged.length());
             damaged.replace(at, at + random.nextInt(4), TOKENS.get(random.nextInt(TOKENS.size())));
@@ -105,7 +106,7 @@ class VariantPropertiesTest {
 
     @Test
     @Timeout(30)
-    void manyHunksTakeLinearTime() {
+    void variantWithManyHunksIsParsedWithinTimeout() {
         assertEquals(100_000, parse("- a\n+ b\n\n".repeat(100_000)).variant().hunks().size());
     }
 }

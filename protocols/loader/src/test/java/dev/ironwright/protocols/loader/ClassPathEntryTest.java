@@ -11,11 +11,11 @@ import org.pcollections.PCollection;
 
 import java.util.List;
 
-final class TextPlaceTest {
+final class ClassPathEntryTest {
 
     @Test
-    void aJarIsReadAgainAfterAThreadWasInterruptedThatReadsFromIt() {
-        var jar = TextPlace.of(ClassPath.placeOf(PCollection.class).orElseThrow());
+    void jarStaysReadableAfterReaderIsInterrupted() {
+        var jar = ClassPathEntry.of(ClassPath.placeOf(PCollection.class).orElseThrow());
         assertTrue(jar.names("META-INF").contains("MANIFEST.MF"));
         Thread.currentThread().interrupt();
         var before = jar.read("META-INF", "MANIFEST.MF");
@@ -25,12 +25,14 @@ final class TextPlaceTest {
     }
 
     @Test
-    void aFolderThatIsNotThereHasNoFiles() {
+    void missingFolderListsNoFiles() {
         assertEquals(
                 List.of(),
-                TextPlace.of(ClassPath.placeOf(PCollection.class).orElseThrow()).names("no/such"));
+                ClassPathEntry.of(ClassPath.placeOf(PCollection.class).orElseThrow())
+                        .names("no/such"));
         assertEquals(
                 List.of(),
-                TextPlace.of(ClassPath.placeOf(Protocol.class).orElseThrow()).names("no/such"));
+                ClassPathEntry.of(ClassPath.placeOf(Protocol.class).orElseThrow())
+                        .names("no/such"));
     }
 }

@@ -15,32 +15,32 @@ import java.util.zip.ZipEntry;
 
 /// A class path entry, either a folder or a jar, from which text resources can be listed and
 /// read.
-sealed interface TextPlace {
+sealed interface ClassPathEntry {
 
     /// The names of the files in a folder, sorted; none when there is no such folder.
     ///
     /// @param folder from the root, with slashes
     List<String> names(String folder);
 
-    /// A file, by its name.
+    /// Reads a file in a folder.
     SourceFile read(String folder, String name);
 
-    /// What lies where a class of the running program came from. A jar stays open: much is read from
-    /// it in a row, and nobody changes it.
-    static TextPlace of(Path place) {
-        return Files.isDirectory(place)
-                ? new Folder(place)
-                : OpenJar.ALL.computeIfAbsent(place, OpenJar::of);
+    /// Opens an entry of this process's class path. A jar stays open, because it is read often
+    /// and does not change.
+    static ClassPathEntry of(Path path) {
+        return Files.isDirectory(path)
+                ? new Folder(path)
+                : OpenJar.CACHE.computeIfAbsent(path, OpenJar::of);
     }
 
     /// A class folder on the class path.
-    record Folder(Path root) implements TextPlace {
+    record Folder(Path root) implements ClassPathEntry {
 
         @Override
         public List<String> names(String folder) {
-            var there = root.resolve(folder);
-            return Files.isDirectory(there)
-                    ? SourceReader.inside(there, Files::isRegularFile).stream()
+            var directory = root.resolve(folder);
+            return Files.isDirectory(directory)
+                    ? SourceReader.inside(directory, Files::isRegularFile).stream()
                             .map(file -> String.valueOf(file.getFileName()))
                             .toList()
                     : List.of();
@@ -56,9 +56,10 @@ sealed interface TextPlace {
     /// when a reading thread is interrupted.
     ///
     /// @param names the file names in each folder
-    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names) implements TextPlace {
+    record OpenJar(JarFile jar, ImmutableListMultimap<String, String> names)
+            implements ClassPathEntry {
 
-        private static final ConcurrentMap<Path, OpenJar> ALL = new ConcurrentHashMap<>();
+        private static final ConcurrentMap<Path, OpenJar> CACHE = new ConcurrentHashMap<>();
 
         private static OpenJar of(Path file) {
             try {
